@@ -12,6 +12,7 @@ import io.murmur.sim.check.Conditions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 
@@ -38,6 +39,7 @@ final class SimNetwork {
     private boolean hasFaults = true;
     private int hidingNode = -1;
     private boolean dropsRepair;
+    private BiPredicate<Integer, Message> isLost = (_, _) -> false;
 
     SimNetwork(World world, Options options, Conditions conditions, Receiver receiver) {
         this.conditions = conditions;
@@ -64,6 +66,7 @@ final class SimNetwork {
         if (linkDown[from][to]
                 || (hasFaults && chance(options.lossPercent()))
                 || (dropsRepair && envelope.message() instanceof SyncMessage)
+                || isLost.test(to, envelope.message())
                 || hidesSkippedCounters(from, envelope.message())) {
             return;
         }
@@ -139,6 +142,11 @@ final class SimNetwork {
     /// Sets whether all messages of anti-entropy are lost, so that replicas stay outdated.
     void dropRepair(boolean drops) {
         dropsRepair = drops;
+    }
+
+    /// Loses the messages that `rule` selects by their receiver and content.
+    void lose(BiPredicate<Integer, Message> rule) {
+        isLost = rule;
     }
 
     private interface Link {

@@ -8,25 +8,42 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.leaderless.execution.ContentWrite;
+import io.murmur.leaderless.execution.KeyContent;
+import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.LocalCollection;
 import io.murmur.leaderless.rows.Spool;
+import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.machine.Key;
+import io.murmur.machine.Message;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 import io.murmur.resp.Request;
 import io.murmur.sim.LinkedCollections.Commands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -187,6 +204,19 @@ class SpoolSimulationTest {
                     .forEach(groups -> assertTrue(states.contains(groups), () -> groups + " is none of " + states));
         }
 
+        /// Checks that each running node of west shows the whole change.
+        void assertChanged() {
+            IntStream.range(0, west.cluster().size())
+                    .filter(west.cluster()::isAlive)
+                    .forEach(node -> assertEquals(states.getLast(), read(west, node)));
+        }
+
+        /// Loses messages from the gateway of west to its other nodes.
+        void lose(BiPredicate<Integer, Message> rule) {
+            int gateway = gateway();
+            west.cluster().network().lose((to, message) -> to != gateway && rule.test(to, message));
+        }
+
         int spooledPages(int node) {
             var store = new SimRowStore(west.cluster().nodes().get(node).disk(), _ -> StoredObject.ABSENT);
             return new LocalCollection(store, 0, type.key())
@@ -286,30 +316,109 @@ class SpoolSimulationTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void otherReplicasFinishWithoutGatewayAndLink(boolean isPassive) {
-        Regions regions = loseGatewayWhileMerging(isPassive, Safeguards.ALL);
+        loseGatewayWhileMerging(newRegions(isPassive, Safeguards.ALL)).assertChanged();
+    }
 
-        for (int node = 0; node < 3; node++) {
-            if (regions.west.cluster().isAlive(node)) {
-                assertEquals(regions.states.getLast(), regions.read(regions.west, node));
-            }
-        }
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true", "-1, false"})
+    void replicasThatMissAPageFinishWithoutGatewayAndLink(int index, boolean isPassive) {
+        Regions regions = newRegions(isPassive, Safeguards.ALL);
+        Set<Integer> missed = new TreeSet<>();
+        regions.lose((to, message) -> message instanceof ReplicaRequest.SpoolRows rows
+                && (index < 0 ? !rows.page().hasMore() : rows.index() == index)
+                && missed.add(to));
+
+        loseGatewayWhileMerging(regions).assertChanged();
+
+        assertEquals(2, missed.size());
+    }
+
+    @Test
+    void replicasThatAreNotToldToMergeFinishWhenTheHeadArrives() {
+        Regions regions = newRegions(false, Safeguards.ALL);
+        regions.lose((_, message) -> message instanceof ReplicaRequest.SpoolHeld held && held.isMerging());
+
+        loseGatewayWhileMerging(regions).assertChanged();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void showsNothingWhileOnlyTheGatewayHasThePages(boolean isPassive) {
+        Regions regions = newRegions(isPassive, Safeguards.ALL);
+        regions.lose((_, message) -> message instanceof ReplicaRequest.SpoolRows);
+
+        regions.pass(12_000);
+
+        IntStream.range(0, 3).forEach(node -> assertFalse(regions.hasChanged(node)));
+        regions.lose((_, _) -> false);
+        regions.awaitEverywhere(regions.states.getLast());
+    }
+
+    @Test
+    void aBareQuorumIsEnoughAlsoIfItWasNotThereForTheFirstPages() {
+        Regions regions = newRegions(false, Safeguards.ALL);
+        int late = (regions.gateway() + 1) % 3;
+        regions.west.cluster().stop(late, false);
+        regions.awaitPages(2);
+        regions.cut();
+
+        regions.west.cluster().start(late);
+        regions.west.cluster().stop((late + 1) % 3, false);
+        regions.pass(1_000);
+        regions.heal();
+        regions.await(() -> regions.hasChanged(late));
+        regions.pass(2_000);
+
+        regions.assertChanged();
     }
 
     @Test
     void detectsThatOnlyTheGatewaySpools() {
-        Regions regions = loseGatewayWhileMerging(false, Safeguards.without(Safeguard.SPOOL_ON_ALL_REPLICAS));
+        Regions regions =
+                loseGatewayWhileMerging(newRegions(false, Safeguards.without(Safeguard.SPOOL_ON_ALL_REPLICAS)));
 
         assertNull(regions.tryRead(regions.west, 0));
     }
 
-    private static Regions loseGatewayWhileMerging(boolean isPassive, Safeguards safeguards) {
-        var regions = new Regions(5, Change.REPLACEMENT, isPassive, safeguards);
+    private static Regions newRegions(boolean isPassive, Safeguards safeguards) {
+        return new Regions(5, Change.REPLACEMENT, isPassive, safeguards);
+    }
+
+    private static Regions loseGatewayWhileMerging(Regions regions) {
         int gateway = regions.gateway();
         regions.await(() -> regions.hasChanged((gateway + 1) % 3) || regions.hasChanged((gateway + 2) % 3));
         regions.cut();
         regions.west.cluster().stop(gateway, false);
         regions.pass(3_000);
         return regions;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, false"})
+    void unlinkingFreesTheHiddenRowsOfACopy(boolean targetExists, boolean isPassive) {
+        Regions regions = newRegions(isPassive, Safeguards.ALL);
+        regions.awaitEverywhere(regions.states.getLast());
+        Key target = targetExists ? regions.type.key() : Key.of("new");
+        SequencedMap<Value, Value> fields = new TreeMap<>();
+        IntStream.range(0, 30).forEach(i -> fields.put(Value.of("copied" + i), Value.of("1")));
+        var page = new KeyContent(new Content.Elements(KeyType.HASH, fields), Lifetime.PLAIN);
+        Value program = new ContentWrite(page, Value.EMPTY, false, false).toProgram();
+        var id = new OperationId(1L << 21, OperationId.firstSequenceAt(regions.world.wallMillis()));
+        regions.east.submit(0, new ClientOperation.Execute(List.of(target), program, id), _ -> {});
+        LongSupplier hidden = () -> IntStream.range(0, 3)
+                .mapToLong(node -> regions.west.cluster().countHiddenValues(node, target))
+                .sum();
+        regions.await(() -> hidden.getAsLong() == 3L * fields.size());
+
+        regions.cut();
+        regions.east.lose();
+        regions.pass(61_000);
+        assertEquals(3L * fields.size(), hidden.getAsLong());
+        regions.west.unlink(regions.east);
+        regions.pass(5_000);
+
+        assertEquals(0, hidden.getAsLong());
+        regions.assertChanged();
     }
 
     /// Without spools, a region behaves like one that runs 0.7.

@@ -165,6 +165,9 @@ public enum Feature {
     /// A gateway passes the pages of large collections on to the other replicas of its cluster.
     SPOOLS(20),
 
+    /// Replicas vote in the head of a collection to free a copy whose writer is gone.
+    STAGE_VOTES(20),
+
     /// An announcement to a linked cluster can carry its first page.
     STANDING_FETCHES(20),
 

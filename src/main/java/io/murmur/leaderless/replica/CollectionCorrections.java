@@ -1,5 +1,7 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.ring.ClusterState;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.rows.AbandonedCopy;
@@ -8,6 +10,7 @@ import io.murmur.leaderless.rows.LocalCollection;
 import io.murmur.leaderless.rows.PendingWork;
 import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.rows.Spool;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
@@ -15,6 +18,7 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.RowNote;
 import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StageVote;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Mutation;
@@ -24,11 +28,13 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Creates the events that a replica adds to a [LargeCollection] without a command.
 ///
@@ -169,17 +175,50 @@ final class CollectionCorrections {
         } catch (RowStore.Damaged _) {
             return PendingWork.NONE;
         }
-        if (!head.hasRows() || AbandonedCopy.unfreedIn(head, replica.self()) == null || !collection.isReplica()) {
+        if (!head.hasRows() || AbandonedCopy.unfreedIn(head, replica.self()).isEmpty() || !collection.isReplica()) {
             return PendingWork.NONE;
         }
-        return AbandonedCopy.isDueIn(head, context.now().wallMillis()) && mayCreateEvents()
+        return AbandonedCopy.isDueIn(head, context.now().wallMillis()) && mayCreateEvents() && nextStage(head) != null
                 ? PendingWork.NOW
                 : PendingWork.LATER;
     }
 
     int freeAbandonedCopy(int rowsMax) {
-        Sibling stage = Objects.requireNonNull(AbandonedCopy.unfreedIn(collection.head(), replica.self()));
-        return new AbandonedCopy(collection.owner(), stage, local, collection::objectOf, this::createEvent)
+        Sibling stage = Objects.requireNonNull(nextStage(collection.head()));
+        return new AbandonedCopy(
+                        collection.owner(), stage, replica.self(), local, collection::objectOf, this::createEvent)
                 .free(rowsMax);
+    }
+
+    /// Returns a stage on which this replica may vote, or whose rows it may free.
+    private @Nullable Sibling nextStage(StoredObject head) {
+        return AbandonedCopy.unfreedIn(head, replica.self()).stream()
+                .filter(stage -> stage.isWrittenBy(replica.self())
+                        || (AbandonedCopy.ownVoteOn(head, stage, replica.self()) == null
+                                ? mayVoteOn(stage)
+                                : haveAllVoted(head, stage)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// A spool may hold the last page of the copy.
+    private boolean mayVoteOn(Sibling stage) {
+        ClusterState cluster = context.batch().cluster();
+        return PurgeRule.hasEnded(stage.dot().actor(), cluster)
+                && local.spools().all().stream().allMatch(spool -> spool.state() == Spool.State.MERGED)
+                && context.batch().features().has(Feature.STAGE_VOTES)
+                && cluster.linked().all().stream()
+                        .allMatch(linked -> Feature.STAGE_VOTES.isAvailableAt(linked.level()));
+    }
+
+    private boolean haveAllVoted(StoredObject head, Sibling stage) {
+        ClusterState cluster = context.batch().cluster();
+        List<NodeId> voters = StageVote.allIn(head, stage).stream()
+                .map(vote -> vote.dot().actor().node())
+                .toList();
+        return cluster.replicasOf(partition).move() == null
+                && cluster.linked().areSettled(partition)
+                && voters.containsAll(cluster.replicasOf(partition).nodes())
+                && voters.containsAll(cluster.linked().replicasOf(partition).keySet());
     }
 }

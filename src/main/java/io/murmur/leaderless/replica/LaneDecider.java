@@ -219,6 +219,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 case ReplicaRequest.ReadRows request -> rows.read(replica, loaded, request);
                 case ReplicaRequest.MergeRows request -> rows.merge(replica, loaded, request, isReplica);
                 case ReplicaRequest.SpoolRows request -> spools.decide(replica, loaded, request);
+                case ReplicaRequest.SpoolHeld request -> spools.onHeld(replica, loaded, request);
                 case ReplicaRequest.MaintainRows request -> {
                     LargeCollection collection = collections.of(replica, request.key(), loaded.object());
                     collection.allowFreeing();
@@ -284,7 +285,10 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.Recall recall -> isJoining || mayBeFallback(recall.key(), partition, cluster);
             case ReplicaRequest.Merge merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
             case ReplicaRequest.MergeChange change -> isJoining || mayBeFallback(change.key(), partition, cluster);
-            case ReplicaRequest.Evict _, ReplicaRequest.ReadClock _, ReplicaRequest.SpoolRows _ -> false;
+            case ReplicaRequest.Evict _,
+                    ReplicaRequest.ReadClock _,
+                    ReplicaRequest.SpoolRows _,
+                    ReplicaRequest.SpoolHeld _ -> false;
             case ReplicaRequest.ExecuteWrite change -> mayBeFallback(change.key(), partition, cluster);
             case ReplicaRequest.ReadRows read -> isJoining || mayBeFallback(read.key(), partition, cluster);
             case ReplicaRequest.MergeRows merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
@@ -323,6 +327,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.Recall _,
                     ReplicaRequest.ReadRows _,
                     ReplicaRequest.SpoolRows _,
+                    ReplicaRequest.SpoolHeld _,
                     ReplicaRequest.ReadClock _,
                     ReplicaRequest.PurgeVote _,
                     ReplicaRequest.VoidVote _,

@@ -235,6 +235,11 @@ final class LargeCollection implements LocalCollection.Source {
             }
             prepareTree();
         }
+        if (followedHead != null) {
+            local.spools()
+                    .mergeThoseBegunElsewhere(
+                            followedHead.context(), replica.self().node());
+        }
         rowsWithNewSums.forEach(corrections::announce);
         if (wasHiding && !local.isHidingParts() && followedHead != null) {
             // No row may have changed in this batch, but clients must drop what they have cached.

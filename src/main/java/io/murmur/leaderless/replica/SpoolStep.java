@@ -1,6 +1,5 @@
 package io.murmur.leaderless.replica;
 
-import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -12,23 +11,22 @@ import io.murmur.leaderless.rows.Spools;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
-import io.murmur.machine.NodeId;
-import io.murmur.machine.Safeguard;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Stores the pages of a large collection that come over a link in a [Spool], and merges them once the last one has
-/// arrived. From then on the replica needs no other node to finish, also after a restart. An instance lives for one
-/// batch.
-///
-/// The gateway's replica passes each page on to the other replicas of its cluster, so that they can finish without the
-/// gateway. It expects no reply. A replica that misses a page gets the rows through anti-entropy instead.
+/// Stores the pages of a large collection that come over a link in a [Spool], and merges them once a quorum of the
+/// replicas has them all ([SpoolQuorum]). From then on the replica needs no other node to finish, also after a restart.
+/// An instance lives for one batch.
 final class SpoolStep {
 
     /// A batch takes no further page from spools once it has merged this many times `RowLimits.stepRows`.
     private static final long STEPS_PER_BATCH = 2;
+
+    /// How long a gateway keeps a whole spool for which no pull asks, and another replica remembers a merged one.
+    private static final long REQUEST_MILLIS_MAX = 30_000;
 
     private final BatchDraft draft;
     private final LargeCollections collections;
@@ -48,69 +46,82 @@ final class SpoolStep {
 
     void decide(ReplicaDraft replica, Loaded loaded, ReplicaRequest.SpoolRows request) {
         LargeCollection collection = collections.of(replica, request.key(), loaded.object());
+        var quorum = new SpoolQuorum(draft, collection, request.routing(), context);
         Spools spools = collection.local().spools();
         Spool spool = spools.get(request.spool());
         int stored = spool == null ? 0 : spool.stored();
         Refusal refusal = request.index() > stored
                 ? Refusal.BEHIND
-                : request.index() == stored ? accept(replica, collection, request) : null;
+                : request.index() == stored ? accept(replica, collection, request, quorum) : null;
         if (refusal != null) {
             draft.refuse(loaded, refusal);
             return;
         }
 
+        if (spool != null && awaitsQuorum(spool)) {
+            quorum.askAgain(spool);
+        }
+        boolean isSpooled = spools.get(request.spool()) != null;
         proceed(replica, collection);
-        reply(loaded, spools, spools.get(request.spool()));
+        if (isSpooled && spools.get(request.spool()) == null) {
+            draft.refuse(loaded, Refusal.BEHIND);
+        } else {
+            reply(loaded, spools, spools.get(request.spool()));
+        }
     }
 
-    /// Takes the next page of a spool. A spool of one page is merged at once if possible.
+    void onHeld(ReplicaDraft replica, Loaded loaded, ReplicaRequest.SpoolHeld held) {
+        LargeCollection collection = collections.of(replica, held.key(), loaded.object());
+        var quorum = new SpoolQuorum(draft, collection, held.routing(), context);
+        Spool spool = collection.local().spools().get(held.spool());
+        if (!isOwn(held.spool())) {
+            quorum.onHeldByGateway(held);
+        } else if (spool != null && awaitsQuorum(spool)) {
+            quorum.onHeldByReplica(spool, loaded.from(), held.pages());
+        }
+        proceed(replica, collection);
+    }
+
+    /// Takes the next page of a spool. A small change is merged at once, as if a local client had made it.
     private @Nullable Refusal accept(
-            ReplicaDraft replica, LargeCollection collection, ReplicaRequest.SpoolRows request) {
+            ReplicaDraft replica, LargeCollection collection, ReplicaRequest.SpoolRows request, SpoolQuorum quorum) {
         Spools spools = collection.local().spools();
         RowDelta page = request.page();
+        VersionVector known = collection.head().context();
+        long wallMillis = context.now().wallMillis();
+        ReplicaRequest.SpoolRows copy = quorum.copyOf(request.spool(), request.index(), page);
         if (request.index() == 0) {
             spools.all().stream()
-                    .filter(earlier -> earlier.id().hasSameRouteAs(request.spool()) && !earlier.mustMerge())
+                    .filter(earlier ->
+                            earlier.id().hasSameRouteAs(request.spool()) && earlier.state() == Spool.State.RECEIVING)
                     .forEach(spools::remove);
         }
 
-        // The gateway has not fetched the rows that it held already, so the other replicas must have those too.
-        RowDelta passedOn = page.withBase(collection.version().newest());
-        if (request.index() == 0 && !page.hasMore()) {
+        if (request.index() == 0
+                && !page.hasMore()
+                && page.rows().size() <= context.rows().stepRows()) {
             Refusal refusal = merge(replica, collection, page, request.askedAt());
             if (refusal != null && !isInterrupted(refusal)) {
                 return refusal;
             } else if (refusal != null) {
-                spools.append(request.spool(), page, context.now().wallMillis());
+                spools.put(
+                        spools.append(request.spool(), page, known, wallMillis).with(Spool.State.MERGING));
             }
+            quorum.passOn(copy);
         } else if (context.batch().hasRefusal(Refusal.DISK_FULL)) {
             return Refusal.DISK_FULL;
         } else {
-            spools.append(request.spool(), page, context.now().wallMillis());
+            Spool spool = spools.append(request.spool(), page, known, wallMillis);
+            quorum.passOn(copy);
+            if (awaitsQuorum(spool)) {
+                quorum.begin(spool);
+            }
         }
-        passOn(request, passedOn);
         return null;
     }
 
-    private void passOn(ReplicaRequest.SpoolRows request, RowDelta page) {
-        if (!isOwn(request.spool())
-                || !context.batch().features().has(Feature.SPOOLS)
-                || !context.rules().safeguards().has(Safeguard.SPOOL_ON_ALL_REPLICAS)) {
-            return;
-        }
-        int partition = request.routing().partition();
-        var copy = new ReplicaRequest.SpoolRows(
-                new Routing(Routing.NO_REPLY, partition, request.routing().epoch()),
-                request.key(),
-                request.spool(),
-                request.index(),
-                page,
-                ReplicaRequest.Merge.UNASKED);
-        for (NodeId other : cluster.replicasOf(partition).nodes()) {
-            if (!other.equals(cluster.self()) && cluster.isReachable(other)) {
-                draft.sendAfterDurable(other, copy);
-            }
-        }
+    private boolean awaitsQuorum(Spool spool) {
+        return isOwn(spool.id()) && spool.state() == Spool.State.WHOLE;
     }
 
     private boolean isOwn(Spool.Id spool) {
@@ -122,18 +133,18 @@ final class SpoolStep {
         Spool.State state = spool == null ? Spool.State.MERGED : spool.state();
         switch (state) {
             case RECEIVING, MERGED -> draft.replyStored(loaded, StoredObject.ABSENT);
-            case MERGING ->
+            case WHOLE, MERGING ->
                 draft.replyAfterDurable(
                         loaded.from(),
                         new ReplicaReply.Postponed(loaded.request().routing().correlation()));
             case STALLED, FAILED -> draft.refuse(loaded, Refusal.BEHIND);
         }
-        if (spool != null && (state == Spool.State.MERGED || state == Spool.State.FAILED)) {
+        if (spool != null && isOwn(spool.id()) && (state == Spool.State.MERGED || state == Spool.State.FAILED)) {
             spools.remove(spool);
         }
     }
 
-    /// Continues to merge the spools that have all their pages, and discards those that will never get them.
+    /// Continues to merge the spools that may be merged, and discards those that never will.
     void proceed(ReplicaDraft replica, LargeCollection collection) {
         Spools spools = collection.local().spools();
         for (Spool before : spools.all()) {
@@ -146,12 +157,15 @@ final class SpoolStep {
     }
 
     private boolean isUseless(Spool spool) {
-        return (spool.state() != Spool.State.RECEIVING && !isOwn(spool.id()))
+        boolean isOwn = isOwn(spool.id());
+        boolean awaitsRequest = spool.state() == (isOwn ? Spool.State.WHOLE : Spool.State.MERGED);
+        long idleMillisMax = awaitsRequest ? REQUEST_MILLIS_MAX : Spool.IDLE_MILLIS_MAX;
+        return (spool.state() == Spool.State.FAILED && !isOwn)
                 || !cluster.linked()
                         .ids()
                         .contains(new ClusterId(
                                 spool.id().sourceHigh(), spool.id().sourceLow()))
-                || context.now().wallMillis() - spool.changedMillis() > Spool.IDLE_MILLIS_MAX;
+                || context.now().wallMillis() - spool.changedMillis() > idleMillisMax;
     }
 
     private Spool mergePages(ReplicaDraft replica, LargeCollection collection, Spool begun) {

@@ -12,6 +12,7 @@ import io.murmur.leaderless.value.RowNote;
 import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StageVote;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.Totals;
 import io.murmur.leaderless.value.change.Addition;
@@ -173,7 +174,8 @@ public final class HeadMarks {
             StoredObject head, KeyType type, boolean isByCommand, NewEvents event, Terms terms) {
         Predicate<Sibling> isOfRows = sibling -> sibling.part() instanceof RowSpan
                 || sibling.part() instanceof RowNote
-                || sibling.part() instanceof RowStage;
+                || sibling.part() instanceof RowStage
+                || sibling.part() instanceof StageVote;
         boolean keyEnds = isByCommand || !terms.isEnabled(Safeguard.MERGE_KEEPS_HIDDEN_VALUES);
         return write(
                 head,

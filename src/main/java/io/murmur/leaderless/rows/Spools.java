@@ -6,6 +6,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.DataTypes;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,17 +56,43 @@ public final class Spools {
     }
 
     /// Adds the next page to a spool, or begins the spool with it.
-    public void append(Spool.Id id, RowDelta page, long wallMillis) {
+    ///
+    /// @param known the context of this replica's head
+    public Spool append(Spool.Id id, RowDelta page, VersionVector known, long wallMillis) {
         Spool before = spools.get(id);
         int index = before == null ? 0 : before.stored();
         rows.putChecked(pageKey(id, index), encode(page));
-        put(new Spool(id, page.hasMore() ? Spool.State.RECEIVING : Spool.State.MERGING, index + 1, 0, wallMillis));
+        VersionVector firstHead = before == null ? VersionVector.EMPTY : before.firstHead();
+        if (firstHead.isEmpty() && !known.dominates(page.head().context())) {
+            firstHead = page.head().context();
+        }
+        Spool.State state = page.hasMore() ? Spool.State.RECEIVING : Spool.State.WHOLE;
+        return put(new Spool(id, state, index + 1, 0, wallMillis, firstHead, Spool.Copies.NONE));
+    }
+
+    /// Begins to merge the whole spools whose head has arrived through repair. Another replica has then begun to merge,
+    /// and may have failed since.
+    ///
+    /// @param known the context of this replica's head
+    public void mergeThoseBegunElsewhere(VersionVector known, NodeId self) {
+        for (Spool spool : all()) {
+            if (spool.state() == Spool.State.WHOLE
+                    && !spool.id().gateway().equals(self)
+                    && known.dominates(spool.firstHead())) {
+                put(spool.with(Spool.State.MERGING));
+            }
+        }
     }
 
     /// Returns the first page that is not merged, or null if it is damaged.
     public @Nullable RowDelta nextPage(Spool spool) {
+        return page(spool, spool.merged());
+    }
+
+    /// Returns a page that is not merged, or null if it is damaged.
+    public @Nullable RowDelta page(Spool spool, int index) {
         try {
-            BytesReader in = rows.getChecked(pageKey(spool.id(), spool.merged()));
+            BytesReader in = rows.getChecked(pageKey(spool.id(), index));
             return in == null ? null : decode(in);
         } catch (RowStore.Damaged _) {
             return null;
@@ -77,7 +104,8 @@ public final class Spools {
         rows.delete(pageKey(spool.id(), spool.merged()));
         int merged = spool.merged() + 1;
         Spool.State state = merged < spool.stored() ? Spool.State.MERGING : Spool.State.MERGED;
-        return put(new Spool(spool.id(), state, spool.stored(), merged, wallMillis));
+        return put(
+                new Spool(spool.id(), state, spool.stored(), merged, wallMillis, spool.firstHead(), Spool.Copies.NONE));
     }
 
     public Spool put(Spool spool) {

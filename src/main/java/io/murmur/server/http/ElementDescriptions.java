@@ -8,6 +8,7 @@ import io.murmur.leaderless.value.ConversionMark;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StageVote;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.machine.Value;
@@ -83,7 +84,7 @@ final class ElementDescriptions {
     /// Describes what clients see of an element or a removal that has not been superseded.
     String effectOf(Sibling sibling, Element element) {
         Value name = element.name();
-        if (sibling.part() instanceof ConversionMark) {
+        if (sibling.part() instanceof ConversionMark || sibling.part() instanceof StageVote) {
             return "changes nothing";
         } else if (sibling.part() instanceof RowSpan) {
             return merged.expiryTimeOf(sibling) <= wallMillis

@@ -18,6 +18,7 @@ import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StageVote;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -289,7 +290,9 @@ final class ExplanationReport {
     }
 
     private String describeWrite(Sibling sibling) {
-        if (sibling.part() instanceof RowStage || (sibling.part() instanceof RowSpan && !sibling.isValue())) {
+        if (sibling.part() instanceof RowStage
+                || sibling.part() instanceof StageVote
+                || (sibling.part() instanceof RowSpan && !sibling.isValue())) {
             return "hidden rows of a copy that has not finished";
         } else if (sibling.part() instanceof ConversionMark mark) {
             return mark.hasCopies()

@@ -391,6 +391,48 @@ class LargeCopyTest {
         assertBoth(Reply.number(2), "HLEN k");
     }
 
+    /// Returns the replicas after the first has lost its disk, and with it a copy that the others have in part.
+    private List<RowLane> afterLosingTheWriter(RowLane third) {
+        List<RowLane> lanes = List.of(new RowLane(1, 2, SMALL, Safeguards.ALL), second, third);
+        lanes.getFirst().pull(second, KEY);
+        lanes.forEach(lane -> lane.learnOfNewDisks(_ -> true));
+        lanes.forEach(lane -> lane.advance(61_000));
+        return lanes;
+    }
+
+    private static void heal(List<RowLane> lanes) {
+        for (int round = 0; round < 4; round++) {
+            for (RowLane lane : lanes) {
+                lane.maintain();
+                lanes.stream().filter(other -> !other.equals(lane)).forEach(other -> other.pull(lane, KEY));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theCopyOfALostWriterIsFreedUnlessAReplicaHasItsLastPage(boolean hasLastPage) {
+        var third = new RowLane(3, SMALL, Safeguards.ALL);
+        first.run("HSET k x 1 y 1 a 1");
+        Value progress =
+                stage(pageOf(IntStream.range(0, 40).mapToObj(i -> "f" + i).toArray(String[]::new)), Value.EMPTY);
+        heal();
+        if (hasLastPage) {
+            publish(pageOf("last"), progress);
+        }
+        third.pull(first, KEY);
+        List<RowLane> lanes = afterLosingTheWriter(third);
+
+        heal(lanes.subList(0, 2));
+        assertEquals(40, hiddenValuesOf(second));
+        heal(lanes);
+
+        for (RowLane lane : lanes) {
+            assertEquals(0, hiddenValuesOf(lane));
+            assertEquals(Reply.number(hasLastPage ? 41 : 3), lane.run("HLEN k"));
+        }
+    }
+
     private static long hiddenValuesOf(RowLane lane) {
         List<Sibling> stages = RowStage.allIn(lane.object(0, KEY));
         return lane.objects.values().stream()

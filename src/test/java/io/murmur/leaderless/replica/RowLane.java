@@ -106,6 +106,10 @@ public final class RowLane implements RowStore {
     private @Nullable RowDelta lastDelta;
 
     public RowLane(long node, RowLimits rows, Safeguards safeguards) {
+        this(node, 1, rows, safeguards);
+    }
+
+    RowLane(long node, long incarnation, RowLimits rows, Safeguards safeguards) {
         var limits = new ReplicaLimits(1_000, 8, 100, 500, 10_000, rows);
         List<NodeId> replicas = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
         var map = node == FALLBACK
@@ -115,7 +119,7 @@ public final class RowLane implements RowStore {
         map.nodes().forEach(member -> members.put(member, new ClusterState.Member(1, 1, true)));
         this.cluster = ClusterState.of(new NodeId(node), map).withMembers(members);
         this.decider = new LaneDecider(NAMESPACES, limits, safeguards);
-        this.state = new LaneState(new ActorId(new NodeId(node), 1), List.of(0), limits);
+        this.state = new LaneState(new ActorId(new NodeId(node), incarnation), List.of(0), limits);
         this.runner = TestRunners.create(safeguards);
     }
 
@@ -175,6 +179,10 @@ public final class RowLane implements RowStore {
     void becomeReplica() {
         NodeId self = cluster.self();
         cluster = TestCluster.of(self, TestCluster.map(1, List.of(new NodeId(1), new NodeId(2), self)), _ -> true);
+    }
+
+    void setCluster(ClusterState next) {
+        cluster = next;
     }
 
     /// Tells this replica that all nodes have a new incarnation.
@@ -290,7 +298,14 @@ public final class RowLane implements RowStore {
 
     /// Handles a request while the lane is closed for these reasons, and returns all replies.
     List<ReplicaReply> repliesTo(ReplicaRequest.Change request, Set<Refusal> closed) {
-        Loaded loaded = load(request);
+        return repliesTo(load(request), closed);
+    }
+
+    void handleFrom(NodeId from, ReplicaRequest.KeyChange request) {
+        repliesTo(new Loaded(from, request, object(0, request.key())), Set.of());
+    }
+
+    private List<ReplicaReply> repliesTo(Loaded loaded, Set<Refusal> closed) {
         var decision = decider.decide(
                 state,
                 new LaneCommand.Handle(cluster, List.of(loaded), closed, List.of(), false, runner, this, features),

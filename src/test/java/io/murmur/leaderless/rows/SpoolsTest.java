@@ -25,7 +25,8 @@ final class SpoolsTest {
 
     /// The list of spools and one page, which later releases must read.
     private static final List<String> GOLDEN = List.of(
-            "0000000000000001000000000000000200000000000000030000000000000004010100000000000000000a4851d124",
+            "0000000000000001000000000000000200000000000000030000000000000004050100000000000000000a"
+                    + "0100000000000000050000000000000001060100000000000000070101f4074d1d",
             "0045010001000000000000000500000000000000010601000000000000000500000000000000010600000000000000"
                     + "0700000000000000080000000000000009010176910f1a1b0001000000000000000500000000000000010601664501"
                     + "00010000000000000005000000000000000106010000000000000005000000000000000106000000000000000700"
@@ -48,7 +49,10 @@ final class SpoolsTest {
 
     @Test
     void keepsItsFormat() {
-        new Spools(rows, OWNER, false).append(ID, page(), 10);
+        var spools = new Spools(rows, OWNER, false);
+        Spool whole = spools.append(ID, page(), VersionVector.EMPTY, 10);
+        Spool spool =
+                spools.put(whole.with(whole.copies().with(new NodeId(7), 1).repeated(), 10));
 
         assertEquals(
                 GOLDEN,
@@ -57,14 +61,14 @@ final class SpoolsTest {
                                 .formatHex(Objects.requireNonNull(row.value()).bytes()))
                         .toList());
         var read = new Spools(rows, OWNER, true);
-        assertEquals(List.of(new Spool(ID, Spool.State.MERGING, 1, 0, 10)), read.all());
+        assertEquals(List.of(spool), read.all());
         assertEquals(page(), read.nextPage(read.all().getFirst()));
     }
 
     @Test
     void leavesNoRowsBehind() {
         var spools = new Spools(rows, OWNER, false);
-        spools.append(ID, page(), 10);
+        spools.append(ID, page(), VersionVector.EMPTY, 10);
 
         spools.remove(spools.all().getFirst());
 

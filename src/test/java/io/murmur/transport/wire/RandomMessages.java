@@ -110,7 +110,7 @@ final class RandomMessages {
                         number(), List.of(ReplicaReply.KeyVote.values()), random.nextLong()),
                 () -> new ReplicaRequest.PurgeVote(routing(), key(), random.nextLong()),
                 this::voteVoid,
-                () -> List.copyOf(RowSamples.of(routing(), key()).values()).get(random.nextInt(5)),
+                () -> List.copyOf(RowSamples.of(routing(), key()).values()).get(random.nextInt(6)),
                 () -> new ReplicaRequest.Purge(routing(), key(), random.nextLong()),
                 () -> new ReplicaReply.StaleEpoch(number(), partition(), number()),
                 () -> new ReplicaReply.Refused(number(), one(Refusal.values())),

@@ -64,6 +64,7 @@ final class RowSamples {
         named.put(
                 "spool-rows",
                 new ReplicaRequest.SpoolRows(routing, key, spool, 3, delta, ReplicaRequest.Merge.UNASKED));
+        named.put("spool-held", new ReplicaRequest.SpoolHeld(routing, key, spool, 3, true));
         named.put("rows-held", new ReplicaReply.RowsHeld(routing.correlation(), 1, version, true, delta));
         named.put(
                 "list-elements", new SyncRequest.ListElements(routing.correlation(), routing.partition(), key, common));

@@ -150,13 +150,20 @@ public sealed interface ReplicaRequest extends Message {
     record MergeRows(Routing routing, Key key, int step, RowDelta delta, long askedAt) implements KeyChange {}
 
     /// Asks the replica to add a page to a [Spool], and to merge the spool if no more pages follow. The reply is
-    /// [ReplicaReply.Postponed] while the replica merges. Repeating the request then asks for the result.
+    /// [ReplicaReply.Postponed] while the replica waits for others, or merges.
+    /// Repeating the request then asks for the result.
     ///
     /// @param index the number of earlier pages
     /// @param page the last one may be empty
     /// @param askedAt as in [Merge]
     record SpoolRows(Routing routing, Key key, Spool.Id spool, int index, RowDelta page, long askedAt)
             implements KeyChange {}
+
+    /// Says how many pages of a [Spool] the sender has. A gateway's replica sends it to the other replicas, which reply
+    /// with the same message unless `isMerging`.
+    ///
+    /// @param isMerging whether enough replicas have all pages, so that each may merge them
+    record SpoolHeld(Routing routing, Key key, Spool.Id spool, int pages, boolean isMerging) implements KeyChange {}
 
     /// Asks which events of the partition the replica has. The reply is a [ReplicaReply.ClockHeld].
     record ReadClock(Routing routing) implements Change {}

@@ -11,6 +11,7 @@ import io.murmur.leaderless.value.RowNote;
 import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StageVote;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.TypeChange;
@@ -43,6 +44,7 @@ public final class DataTypes {
             case ConditionalScore.KIND -> ConditionalScore.read(event, in);
             case HyperLogLogAddition.KIND -> HyperLogLogAddition.read(event, in);
             case RowSpan.KIND -> RowSpan.read(event, in);
+            case StageVote.KIND -> StageVote.read(event, in);
             case RowStage.KIND -> RowStage.read(event, in);
             case ConversionMark.KIND -> ConversionMark.read(event, in);
             case RowNote.KIND -> RowNote.read(event, in);

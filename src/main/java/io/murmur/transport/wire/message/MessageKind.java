@@ -107,6 +107,7 @@ public enum MessageKind {
     READ_ROWS(80, MEMBER, ReplicaRequest.ReadRows.class, RowBodies::writeReadRows, RowBodies::readReadRows),
     MERGE_ROWS(81, MEMBER, ReplicaRequest.MergeRows.class, RowBodies::writeMergeRows, RowBodies::readMergeRows),
     SPOOL_ROWS(160, MEMBER, ReplicaRequest.SpoolRows.class, RowBodies::writeSpoolRows, RowBodies::readSpoolRows),
+    SPOOL_HELD(161, MEMBER, ReplicaRequest.SpoolHeld.class, RowBodies::writeSpoolHeld, RowBodies::readSpoolHeld),
     ROWS_HELD(82, MEMBER, ReplicaReply.RowsHeld.class, RowBodies::writeRowsHeld, RowBodies::readRowsHeld),
     LIST_ELEMENTS(
             83, MEMBER, SyncRequest.ListElements.class, RowBodies::writeListElements, RowBodies::readListElements),

@@ -87,6 +87,23 @@ final class RowBodies {
         return spool;
     }
 
+    static void writeSpoolHeld(ReplicaRequest.SpoolHeld held, BytesWriter out) {
+        Fields.writeRouting(held.routing(), out);
+        Fields.writeKey(held.key(), out);
+        held.spool().writeTo(out);
+        Fields.writeAmount(held.pages(), out);
+        Fields.writeFlag(held.isMerging(), out);
+    }
+
+    static ReplicaRequest.SpoolHeld readSpoolHeld(BytesReader in) {
+        return new ReplicaRequest.SpoolHeld(
+                Fields.readRouting(in),
+                Fields.readKey(in),
+                Spool.Id.readFrom(in),
+                Fields.readAmount(in),
+                Fields.readFlag(in));
+    }
+
     static void writeRowsHeld(ReplicaReply.RowsHeld held, BytesWriter out) {
         Fields.writeAmount(held.step(), out.i64(held.correlation()));
         held.version().writeTo(out);

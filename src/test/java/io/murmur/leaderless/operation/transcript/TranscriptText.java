@@ -177,6 +177,7 @@ final class TranscriptText {
             case ReplicaRequest.ReadRows _ -> "read rows";
             case ReplicaRequest.MergeRows _ -> "merge rows";
             case ReplicaRequest.SpoolRows _ -> "spool rows";
+            case ReplicaRequest.SpoolHeld _ -> "spool held";
             case ReplicaRequest.MaintainRows _ -> "maintain rows";
             case ReplicaRequest.Joined _ -> "joined";
             case ReplicaRequest.Count _ -> "count";
