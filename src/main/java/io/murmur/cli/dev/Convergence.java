@@ -16,17 +16,22 @@ final class Convergence {
 
     private Convergence() {}
 
-    /// Repeats `murmur verify` at a node without TLS and without a password, until it succeeds.
+    /// Repeats `murmur verify --quick` at a node without TLS and without a password, until it succeeds. Reading the
+    /// rows would take a round trip between the regions for each partition.
     static void await(DevNode node) throws IOException, InterruptedException {
-        await(Map.of(), "--address=" + DevNode.HOST + ":" + node.ports().http());
+        await(
+                Map.of(),
+                "--quick",
+                "--address=" + DevNode.HOST + ":" + node.ports().http());
     }
 
-    /// Does the same, but takes the certificates and the password from the node's configuration.
+    /// Also checks the rows, and takes the certificates and the password from the node's configuration.
     static void awaitWithLogin(DevNode node, Map<String, String> environment) throws IOException, InterruptedException {
         await(environment, "--config=" + node.config());
     }
 
-    private static void await(Map<String, String> environment, String option) throws IOException, InterruptedException {
+    private static void await(Map<String, String> environment, String... options)
+            throws IOException, InterruptedException {
         Waits.until(() -> {
             StringWriter output = new StringWriter();
             int exitCode = new CommandLine(new VerifyCommand(environment))
@@ -39,7 +44,7 @@ final class Convergence {
                         }
                         return new ErrorMessages().handleExecutionException(failure, command, arguments);
                     })
-                    .execute(option);
+                    .execute(options);
             return exitCode == ExitCode.OK ? null : "murmur verify reports:\n" + output;
         });
     }
