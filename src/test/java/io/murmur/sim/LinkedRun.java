@@ -139,7 +139,12 @@ final class LinkedRun {
     }
 
     private void during(Runnable fault) {
-        world.after(random.nextLong(FAULTS_MILLIS * World.MILLI), () -> {
+        within(FAULTS_MILLIS, fault);
+    }
+
+    /// Schedules a fault, which is left out if the faults have ended by then.
+    private void within(long millisMax, Runnable fault) {
+        after(millisMax, () -> {
             if (hasFaults) {
                 fault.run();
             }
@@ -246,7 +251,8 @@ final class LinkedRun {
     private void resetRegionLater() {
         SimRegion region = any(regions);
         Runnable reset = region.snapshot();
-        during(() -> {
+        // The snapshot waits for the first copy, so much of the time for faults has passed.
+        within(FAULTS_MILLIS / 3, () -> {
             note(region.name() + " is reset");
             verdicts.add("links.resets", 1);
             region.lose();

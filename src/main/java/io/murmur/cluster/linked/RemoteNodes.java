@@ -10,6 +10,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.dialogue.Quorums;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /// and then refill it under a new incarnation. If it does serve, none of the members that it reaches remembers more
 /// than it has. Then the region has gone back in time as a whole, and it is *refused*: none of its processes is
 /// admitted. Without further replicas, a new incarnation cannot be refilled, so it has the same result.
+///
+/// After a refusal, a new incarnation may have been refilled with the old data. It therefore fails the last check too,
+/// until a majority of the members has shown data directories that pass it.
 final class RemoteNodes {
 
     /// The time after which a process without heartbeats counts as silent.
@@ -58,6 +62,9 @@ final class RemoteNodes {
 
     /// Since when each process that waits for its admission has been serving, by boot number.
     private final Map<Long, Now> waitingSince = new TreeMap<>();
+
+    /// Whether the region has gone back in time, and its newer data directories have not returned. This is stored.
+    private boolean hasLostWrites;
 
     RemoteNodes(Safeguards safeguards) {
         this.safeguards = safeguards;
@@ -102,8 +109,11 @@ final class RemoteNodes {
     Admission admit(Greeting peer, Now now) {
         boolean hasGoneBack = heartbeats(now).stream()
                 .anyMatch(heartbeat -> heartbeat.hasGoneBack() && peer.names(heartbeat.sender()));
+        hasLostWrites &= peer.nodes().stream().filter(this::isIntact).count()
+                < Quorums.majorityOf(peer.nodes().size());
         List<Greeting.Node> refused = refusedIn(peer);
         if (hasGoneBack || peer.hasGoneBack() || !refused.isEmpty()) {
+            hasLostWrites = true;
             return new Admission(Collections.emptySortedMap(), refused, hasGoneBack || peer.hasGoneBack());
         }
         seen.keySet().removeAll(peer.lost());
@@ -126,10 +136,10 @@ final class RemoteNodes {
     ///
     /// @param outdated a current greeting that is from an earlier epoch, or null
     Admission admitNone(@Nullable Greeting outdated) {
-        return new Admission(
-                Collections.emptySortedMap(),
-                outdated == null ? List.of() : refusedIn(outdated),
-                outdated != null && outdated.hasGoneBack());
+        List<Greeting.Node> refused = outdated == null ? List.of() : refusedIn(outdated);
+        boolean hasGoneBack = outdated != null && outdated.hasGoneBack();
+        hasLostWrites |= hasGoneBack || !refused.isEmpty();
+        return new Admission(Collections.emptySortedMap(), refused, hasGoneBack);
     }
 
     private List<Greeting.Node> refusedIn(Greeting peer) {
@@ -149,13 +159,28 @@ final class RemoteNodes {
     }
 
     private boolean isRolledBack(Greeting.Node node) {
+        return arrivalOf(node) != null
+                && !isIntact(node)
+                && (hasLostWrites || isKnown(node))
+                && safeguards.has(Safeguard.REFUSE_REGION_THAT_WENT_BACK);
+    }
+
+    /// Returns whether a process has a data directory that this node has seen, in any state.
+    private boolean isKnown(Greeting.Node node) {
         Arrival arrival = arrivalOf(node);
         return arrival != null
-                && seenOf(node)
+                && seenOf(node).incarnation() == arrival.heartbeat().sender().incarnation();
+    }
+
+    /// Returns whether a process has a known data directory, with all that this node has seen it hold.
+    private boolean isIntact(Greeting.Node node) {
+        Arrival arrival = arrivalOf(node);
+        return arrival != null
+                && isKnown(node)
+                && !seenOf(node)
                         .contradicts(
                                 arrival.heartbeat().sender(),
-                                arrival.heartbeat().progress())
-                && safeguards.has(Safeguard.REFUSE_REGION_THAT_WENT_BACK);
+                                arrival.heartbeat().progress());
     }
 
     /// This needs only the greeting, so it also applies to a region without heartbeats.
@@ -188,8 +213,7 @@ final class RemoteNodes {
     private boolean mustWait(Greeting.Node node, RegionHeartbeat heartbeat, boolean awaitsOthers, Now now) {
         long boot = heartbeat.sender().boot();
         boolean hasUnknownPast =
-                seenOf(node).incarnation() != heartbeat.sender().incarnation()
-                        && heartbeat.progress().starts().all().size() > 1;
+                !isKnown(node) && heartbeat.progress().starts().all().size() > 1;
         if (seenOf(node).boot() == boot || !(awaitsOthers || hasUnknownPast)) {
             return false;
         }
@@ -202,11 +226,13 @@ final class RemoteNodes {
                 List.copyOf(seen.entrySet()),
                 (entry, _) -> entry.getValue().writeTo(out.i64(entry.getKey().bits())),
                 out);
+        out.u8(hasLostWrites ? 1 : 0);
     }
 
     void readFrom(BytesReader in) {
         for (int left = in.count(in.remaining()); left > 0; left--) {
             seen.put(new NodeId(in.i64()), PeerProgress.readFrom(in));
         }
+        hasLostWrites = in.count(1) == 1;
     }
 }

@@ -299,6 +299,13 @@ final class LinkViewTest {
         settle(east, restored);
         assertEquals(List.of(false, false, false), east.areUp());
 
+        // Nor do they know that their region went back, if their disks were lost.
+        restored.nodes.forEach(node -> node.view = new LinkView(Safeguards.ALL));
+        east.nodes.forEach(Node::restart);
+        settle(east, restored);
+        assertEquals(List.of(false, false, false), east.areUp());
+        assertFault(Direction.BOTH, Cause.WENT_BACK, "rebuild-region --from east here", restored.nodes.getFirst());
+
         // The newer disks have turned up.
         west.nodes.forEach(Node::restart);
         settle(east, west);
