@@ -74,7 +74,7 @@ public final class Audit {
 
     /// Counts and logs a denial.
     ///
-    /// @param user the user name that the client gave
+    /// @param user the user name, which must not be a password ([Users#nameForLog])
     /// @param address the client's address, as `host:port`
     /// @param description the command, key or HTTP route that was denied
     public void recordDenial(Reason reason, String user, String address, String description) {

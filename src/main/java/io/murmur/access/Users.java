@@ -131,6 +131,11 @@ public final class Users {
         return state.byName().get(name);
     }
 
+    /// Returns how a log may name a user. A name that no user has may be a password that was typed in its place.
+    public String nameForLog(String name) {
+        return find(name) == null ? "(unknown user)" : name;
+    }
+
     /// Returns all users, sorted by name.
     public List<User> all() {
         return new ArrayList<>(state.byName().values());

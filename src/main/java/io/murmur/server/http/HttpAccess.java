@@ -86,8 +86,8 @@ final class HttpAccess {
         return authenticatedUser
                 .thenCompose(user -> {
                     if (user == null) {
-                        return CompletableFuture.completedFuture(
-                                unauthorized(request, header != null, login == null ? "" : login.name()));
+                        return CompletableFuture.completedFuture(unauthorized(
+                                request, header != null, login == null ? "" : users.nameForLog(login.name())));
                     }
                     HttpResponse refusal = refusal(request, user);
                     HttpRequest admitted =
@@ -122,7 +122,17 @@ final class HttpAccess {
                         .map(parameter -> POSITIONAL_PARAMETERS.contains(parameter.first())
                                 ? " " + parameter.second()
                                 : " " + parameter.first() + "=" + parameter.second())
+                        .map(HttpAccess::withoutLogin)
                         .collect(Collectors.joining());
+    }
+
+    /// Hides the user and the password of an address. A link with them is refused, but the attempt is logged.
+    private static String withoutLogin(String word) {
+        int end = word.lastIndexOf('@');
+        int scheme = word.indexOf("://");
+        return end < 0
+                ? word
+                : (scheme >= 0 && scheme < end ? word.substring(0, scheme + 3) : " ") + "..." + word.substring(end);
     }
 
     /// Adds the header [HttpServer#PROCESS_HEADER] to a health response.

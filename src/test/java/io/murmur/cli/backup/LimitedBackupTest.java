@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.backup.load.Targets;
@@ -20,6 +17,7 @@ import io.murmur.cli.status.StatusCommand;
 import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.testing.AuditLines;
 import io.murmur.testing.Full;
 import io.murmur.tool.ExitCode;
 import io.murmur.transport.redis.RedisConnection;
@@ -36,15 +34,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
 /// Tests backups that leave out namespaces, and restores into limits that `murmur plan` has set on a real node. Also
@@ -56,25 +50,18 @@ final class LimitedBackupTest {
     @TempDir
     private Path directory;
 
-    private final Logger auditLogger = (Logger) LoggerFactory.getLogger("murmur.audit");
-    private final Queue<String> auditLines = new ConcurrentLinkedQueue<>();
-    private final AppenderBase<ILoggingEvent> auditAppender = new AppenderBase<>() {
-        @Override
-        protected void append(ILoggingEvent event) {
-            auditLines.add(event.getFormattedMessage().replaceFirst(":\\d+: ", ":PORT: "));
-        }
-    };
+    private final AuditLines audit = new AuditLines();
     private String address = "";
-
-    @BeforeEach
-    void listen() {
-        auditAppender.start();
-        auditLogger.addAppender(auditAppender);
-    }
 
     @AfterEach
     void stopListening() {
-        auditLogger.detachAppender(auditAppender);
+        audit.close();
+    }
+
+    private List<String> auditLines() {
+        return audit.all().stream()
+                .map(line -> line.replaceFirst(":\\d+: ", ":PORT: "))
+                .toList();
     }
 
     @Test
@@ -214,7 +201,7 @@ final class LimitedBackupTest {
                 "export begins: without active'",
                 "restore begins: backup ",
                 "import begins: 1 key with --replace'")) {
-            assertContains(String.join("\n", auditLines), "'default' at 127.0.0.1:PORT: '" + action);
+            assertContains(String.join("\n", auditLines()), "'default' at 127.0.0.1:PORT: '" + action);
         }
     }
 
@@ -248,7 +235,7 @@ final class LimitedBackupTest {
                         "'FUNCTION FLUSH'",
                         "'a script with FLUSHDB or FLUSHALL'",
                         "'a script with FLUSHDB or FLUSHALL'"),
-                auditLines.stream()
+                auditLines().stream()
                         .filter(line -> line.startsWith(prefix) && line.contains("FLUSH"))
                         .map(line -> line.substring(prefix.length()))
                         .toList());

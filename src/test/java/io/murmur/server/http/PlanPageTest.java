@@ -5,14 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.murmur.access.ConfiguredUser;
 import io.murmur.access.TestUsers;
 import io.murmur.access.Users;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.server.http.status.StatusJson;
+import io.murmur.testing.AuditLines;
 import io.murmur.transport.tls.TlsMode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -28,7 +25,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /// Tests `/plan`. Requests are passed directly to the page, so that they can appear to come from another machine.
 final class PlanPageTest {
@@ -103,12 +99,17 @@ final class PlanPageTest {
 
     /// Returns the status of an action that comes from another machine, and passes the check of its login.
     private int remoteStatus(boolean isAllowed, String login, String... rulesOfDefault) throws IOException {
+        return remoteStatusOf("commit", isAllowed, login, rulesOfDefault);
+    }
+
+    private int remoteStatusOf(String action, boolean isAllowed, String login, String... rulesOfDefault)
+            throws IOException {
         Users users = TestUsers.of(List.of(
                 new ConfiguredUser("default", List.of(rulesOfDefault)),
                 new ConfiguredUser("hook", List.of("on", ">sesame", "+shutdown")),
                 new ConfiguredUser("reader", List.of("on", ">sesame", "+cluster|info")),
                 new ConfiguredUser("anyone", List.of("on", "nopass", "+shutdown"))));
-        HttpRequest request = HttpRequest.POST(ORDER + "commit")
+        HttpRequest request = HttpRequest.POST(ORDER + action)
                 .addAttribute(AttributeKeys.remoteAddress, RemoteAddress.create(ELSEWHERE));
         String credentials = Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
         return new HttpAccess(users, new FakeNodeView(0), new BrowserGuard(List.of()))
@@ -125,31 +126,36 @@ final class PlanPageTest {
 
     @Test
     void auditsTheUserAndTheOutcomeOfAnAction() throws IOException {
-        Logger logger = (Logger) LoggerFactory.getLogger("murmur.audit");
-        var lines = new ConcurrentLinkedQueue<String>();
-        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
-            @Override
-            protected void append(ILoggingEvent event) {
-                lines.add(event.getFormattedMessage());
-            }
-        };
-        appender.start();
-        logger.addAppender(appender);
-        try {
+        try (var audit = new AuditLines()) {
             assertEquals(403, remoteStatus(false, "hook:sesame", "off"));
             assertEquals(200, remoteStatus(true, "hook:sesame", "off"));
             plans.fails(new PlanRefused("there is no plan"));
             assertEquals(409, remoteStatus(true, "hook:sesame", "off"));
-        } finally {
-            logger.detachAppender(appender);
+            for (String address : List.of("redis://link:p@ss@west:7378", "link:pass@west:7378")) {
+                assertEquals(409, remoteStatusOf("link&word=west&word=" + address, true, "hook:sesame", "off"));
+            }
+            String prefix = "'hook' at " + ELSEWHERE.getHostAddress() + ":";
+            assertEquals(
+                    List.of(
+                            "'plan commit'",
+                            "'not done: plan commit'",
+                            "'not done: plan link west redis://...@west:7378'",
+                            "'not done: plan link west ...@west:7378'"),
+                    audit.all().stream()
+                            .filter(line -> line.startsWith(prefix))
+                            .map(line -> line.substring(line.indexOf(": '") + 2))
+                            .toList());
         }
-        String prefix = "'hook' at " + ELSEWHERE.getHostAddress() + ":";
-        assertEquals(
-                List.of("'plan commit'", "'not done: plan commit'"),
-                lines.stream()
-                        .filter(line -> line.startsWith(prefix))
-                        .map(line -> line.substring(line.indexOf(": '") + 2))
-                        .toList());
+    }
+
+    @Test
+    void doesNotLogAPasswordThatWasTypedAsTheUser() throws IOException {
+        try (var audit = new AuditLines()) {
+            assertEquals(401, remoteStatus(true, "cedar-finch:hook", "off"));
+            String log = String.join("\n", audit.all());
+            assertTrue(log.contains("Refused '(unknown user)' at " + ELSEWHERE.getHostAddress()), log);
+            assertFalse(log.contains("cedar-finch"), log);
+        }
     }
 
     @Test

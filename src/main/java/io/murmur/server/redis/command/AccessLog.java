@@ -41,7 +41,7 @@ public final class AccessLog {
 
     /// Records a denial.
     ///
-    /// @param user the user name that the client gave
+    /// @param user the user name, which must not be a password
     public void recordDenial(Audit.Reason reason, Session session, String user, String object) {
         audit.recordDenial(reason, user, session.remoteAddress(), object);
         if (reason != Audit.Reason.LOGIN) {

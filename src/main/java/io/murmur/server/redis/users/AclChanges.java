@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 
 /// Implements `ACL SETUSER` and `ACL DELUSER`. These commands hash passwords and wait for the disk, so they run on
 /// the thread of [Users] instead of the event loop.
@@ -54,7 +55,8 @@ final class AclChanges {
         List<String> arguments = argumentsFrom(call.request(), 2);
         String name = arguments.removeFirst();
         User.checkName(name);
-        execute(call, "ACL SETUSER " + name + withoutPasswords(arguments), () -> {
+        // If the client has left out the name, its first rule takes that place.
+        execute(call, "ACL SETUSER" + withoutPasswords(argumentsFrom(call.request(), 2)), () -> {
             users.edit(name, arguments);
             return Replies.OK;
         });
@@ -87,7 +89,8 @@ final class AclChanges {
         if (names.contains(User.DEFAULT)) {
             throw new CommandError("The 'default' user cannot be removed");
         }
-        execute(call, "ACL DELUSER " + String.join(" ", names), () -> {
+        String description = names.stream().map(users::nameForLog).collect(Collectors.joining(" ", "ACL DELUSER ", ""));
+        execute(call, description, () -> {
             int deleted = 0;
             for (String name : names) {
                 if (users.find(name) != null) {

@@ -64,7 +64,7 @@ final class LoginCommands {
                 accessLog.recordDenial(
                         Audit.Reason.PASSWORD,
                         call.session(),
-                        name,
+                        users.nameForLog(name),
                         call.request().text(0));
                 call.answer(WRONG_PASSWORD);
             } else if (call.session().logIn(user, server.sessions())) {

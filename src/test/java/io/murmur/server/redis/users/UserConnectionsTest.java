@@ -1,6 +1,7 @@
 package io.murmur.server.redis.users;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import io.murmur.server.redis.RedisServerSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
+import io.murmur.testing.AuditLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -65,6 +67,20 @@ class UserConnectionsTest {
             assertTrue(ann.isClosedByTheServer());
         }
         assertEquals("OK", root.ask("SET", "other", "three"));
+    }
+
+    @Test
+    void noLogShowsAPasswordThatWasTypedAsAName() throws IOException {
+        try (var audit = new AuditLines()) {
+            assertEquals(WRONG, root.ask("AUTH", "tulip-otter", "ann"));
+            assertEquals(WRONG, root.ask("HELLO", "2", "AUTH", "tulip-otter", "ann"));
+            assertEquals("0", root.ask("ACL", "DELUSER", "tulip-otter"));
+            assertEquals("OK", root.ask("ACL", "SETUSER", ">tulip-otter", "on"));
+
+            String logs = audit.all() + root.ask("ACL", "LOG");
+            assertFalse(logs.contains("tulip-otter"), logs);
+            assertTrue(logs.contains("Refused '(unknown user)'") && logs.contains("'ACL SETUSER >... on'"), logs);
+        }
     }
 
     @Test
