@@ -13,22 +13,25 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Backs up a running cluster. [#create] reads the cluster with a [ClusterReader] and writes the data to an [Archive].
 ///
-/// A backup uses two instances of this class. One passes the keys from the reader to the [BackupWriter], and the
-/// other passes the fences. A fence is the highest fencing token that a key has seen. Not thread-safe.
+/// A backup uses three instances of this class. They pass the keys, the fences and the replies of `KV.ONCE` from the
+/// reader to the [BackupWriter]. A fence is the highest fencing token that a key has seen. Not thread-safe.
 public final class OnlineBackup implements KeySink {
 
     private final BackupWriter writer;
-    private final boolean writesFences;
+    /// Gives the name under which the parts of a namespace are stored.
+    private final UnaryOperator<String> partName;
+
     private BackupWriter.@Nullable Part currentPart;
 
-    private OnlineBackup(BackupWriter writer, boolean writesFences) {
+    private OnlineBackup(BackupWriter writer, UnaryOperator<String> partName) {
         this.writer = writer;
-        this.writesFences = writesFences;
+        this.partName = partName;
     }
 
     /// Makes a complete backup, and notifies the nodes so that they can report the age of the last backup.
@@ -43,8 +46,10 @@ public final class OnlineBackup implements KeySink {
             List<String> users = cluster.users();
             List<String> scripts = cluster.scripts();
             List<Value> libraries = cluster.libraries();
-            // The first sink receives the keys, and the second receives the fences.
-            cluster.read(new OnlineBackup(writer, false), new OnlineBackup(writer, true));
+            cluster.read(
+                    new OnlineBackup(writer, UnaryOperator.identity()),
+                    new OnlineBackup(writer, Manifest::fencesName),
+                    new OnlineBackup(writer, Manifest::repliesName));
             List<ClusterState.Namespace> namespaces = cluster.layout().namespaces().stream()
                     .map(namespace -> new ClusterState.Namespace(
                             namespace.name(),
@@ -83,7 +88,7 @@ public final class OnlineBackup implements KeySink {
 
     @Override
     public void beginPart(String namespace, int number) {
-        currentPart = writer.part(writesFences ? Manifest.fencesName(namespace) : namespace, number);
+        currentPart = writer.part(partName.apply(namespace), number);
     }
 
     @Override

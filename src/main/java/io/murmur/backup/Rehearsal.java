@@ -92,6 +92,7 @@ public record Rehearsal(Archive archive, Scratch scratch, PrintWriter out) {
             counts.merge(namespace.name(), key.lastExpiresAt() > nowMillis ? 1L : 0L, Long::sum);
         });
         keys.forEachFence((_, _) -> {});
+        keys.checkReplies();
         return counts;
     }
 }

@@ -81,6 +81,7 @@ public final class Engine {
         OwnEffects.wrap(commands);
         commands.put(OnceCommand.NAME, new OnceCommand(commands));
         sequencedReplies.addTo(commands, this);
+        commands.put(StoredReply.RESTORE, StoredReply::restore);
         extension.addTo(commands, this);
     }
 

@@ -4,19 +4,15 @@ import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
-import io.murmur.testing.InstalledTool.Result;
 import io.murmur.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
@@ -91,11 +87,6 @@ final class PackagedClusterIT {
             String dump = folder.resolve("dump.rdb").toString();
             murmur("export", dump);
             ask("flush", "miss before");
-            if (ShiftedClock.isPossible()) {
-                assertRefusesWithClockAhead("restore", "--from", backups);
-                assertRefusesWithClockAhead("import", dump, "--use-namespaces");
-                ask("miss before");
-            }
             murmur("import", dump, "--use-namespaces");
         }
         murmur("verify");
@@ -132,20 +123,12 @@ final class PackagedClusterIT {
     }
 
     private void murmur(String... arguments) throws Exception {
-        Tools.output(ENV, commandLine(Map.of(), arguments));
-    }
-
-    private void assertRefusesWithClockAhead(String... arguments) throws IOException {
-        Map<String, String> clock = ShiftedClock.startingAt(Instant.now().plus(Duration.ofHours(1)));
-        Result result = Tools.run(LIMIT.toSeconds(), ENV, commandLine(clock, arguments));
-        assertEquals(1, result.exitCode(), result.output());
-        assertTrue(result.output().contains("s ahead of the cluster's"), result.output());
+        Tools.output(ENV, commandLine(arguments));
     }
 
     /// Returns the arguments with which `env` runs `bin/murmur` against the first node.
-    private String[] commandLine(Map<String, String> environment, String... arguments) {
+    private String[] commandLine(String... arguments) {
         List<String> command = new ArrayList<>();
-        environment.forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(List.of("MURMUR_PASSWORD=" + PASSWORD, Tools.MURMUR.toString()));
         command.addAll(List.of(arguments));
         command.addAll(List.of("--address", fleet.httpServer(0), "--authorities", authority()));

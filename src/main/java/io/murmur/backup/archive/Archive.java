@@ -242,7 +242,7 @@ public final class Archive implements AutoCloseable {
                         .toList());
     }
 
-    /// Reads all keys and fences of a backup, and returns the number of keys.
+    /// Reads all keys, fences and replies of a backup, and returns the number of keys.
     ///
     /// @throws DamagedFile for the first file that is missing or damaged
     public long verify(Manifest manifest) throws IOException {
@@ -251,8 +251,8 @@ public final class Archive implements AutoCloseable {
         while (reader.next() != null) {
             keys++;
         }
-        // Fences are stored like keys, so the loop has counted them too.
-        return keys - manifest.fences();
+        // Fences and replies are stored like keys, so the loop has counted them too.
+        return keys - (manifest.parts().stream().mapToLong(Manifest.Part::keys).sum() - manifest.keys());
     }
 
     private KeyReader reader(Manifest manifest, List<Manifest.Part> parts) {

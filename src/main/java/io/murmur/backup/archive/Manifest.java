@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 /// The description of one backup. It lists all chunks that a restore needs.
 ///
 /// A backup consists of [Part]s, a part consists of [Layer]s, and a layer is stored in chunk files. Besides keys, a
-/// backup holds *fences*: the highest fencing token that each key has seen. Fences are stored like keys, in parts of
-/// their own.
+/// backup holds *fences*: the highest fencing token that each key has seen. Fences and the replies of `KV.ONCE` are
+/// stored like keys, in parts of their own.
 ///
 /// @param name the name of the backup. It is unique in the archive, and later backups have names that sort later.
 /// @param sequence the sequence number of the cluster's previous backup plus one, or 1 for the first backup
@@ -21,7 +21,9 @@ public record Manifest(
     /// no colon.
     private static final String FENCES_SUFFIX = ":fences";
 
-    /// The keys of one partition of a namespace, or the fences of that partition.
+    private static final String REPLIES_SUFFIX = ":replies";
+
+    /// The keys of one partition of a namespace, or the fences or replies of that partition.
     ///
     /// @param keys the number of keys or fences
     /// @param bytes the size of the keys and values, before compression
@@ -35,6 +37,10 @@ public record Manifest(
         /// Returns whether this part holds keys or fences of the named namespace.
         public boolean belongsTo(String name) {
             return namespace.equals(name) || namespace.equals(fencesName(name));
+        }
+
+        boolean holdsReplies() {
+            return namespace.endsWith(REPLIES_SUFFIX);
         }
 
         boolean holdsFences() {
@@ -67,9 +73,18 @@ public record Manifest(
         return namespace + FENCES_SUFFIX;
     }
 
+    /// Returns the name under which the [ReplyEntry]s of a namespace are stored.
+    public static String repliesName(String namespace) {
+        return namespace + REPLIES_SUFFIX;
+    }
+
+    public boolean hasReplies() {
+        return parts.stream().anyMatch(Part::holdsReplies);
+    }
+
     public long keys() {
         return parts.stream()
-                .filter(part -> !part.holdsFences())
+                .filter(part -> !part.holdsFences() && !part.holdsReplies())
                 .mapToLong(Part::keys)
                 .sum();
     }

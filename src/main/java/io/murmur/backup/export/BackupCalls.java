@@ -11,6 +11,7 @@ import io.murmur.tool.ExitCode;
 import io.murmur.transport.redis.Resp;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Sends the subcommands of `KV.BACKUP` to the cluster.
 record BackupCalls(TargetSession session) {
@@ -26,6 +27,15 @@ record BackupCalls(TargetSession session) {
     /// @throws CutLost if a leader no longer has the cut that the subcommand refers to
     Reply send(Object... arguments) throws CommandFailed, InterruptedException {
         return throwIfError(session.send(buildCommand(arguments)));
+    }
+
+    /// Sends a step of a cut like [#send], but returns null if the leader runs a release without that step.
+    @Nullable
+    Reply sendIfSupported(Object... arguments) throws CommandFailed, InterruptedException {
+        Reply reply = session.send(buildCommand(arguments));
+        return reply instanceof Reply.Failure failure && failure.code().equals("NOTSUPPORTED")
+                ? null
+                : throwIfError(reply);
     }
 
     /// Lists the libraries of functions. A cluster cannot have any until all its members support them.

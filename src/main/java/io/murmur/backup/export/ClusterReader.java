@@ -101,16 +101,21 @@ public final class ClusterReader implements AutoCloseable {
         return List.copyOf(warnings);
     }
 
-    /// Reads all keys into `sink`, and all fences into `fenceSink`. The fence sink is never rewound, so it must
-    /// discard the earlier attempt when a part is started again.
-    public void read(KeySink sink, KeySink fenceSink) throws IOException, CommandFailed, InterruptedException {
+    /// Reads all keys into `sink`, all fences into `fenceSink`, and the replies of `KV.ONCE` into `replySink`. Only
+    /// `sink` is rewound, so the others must discard the earlier attempt when a part is started again.
+    public void read(KeySink sink, KeySink fenceSink, KeySink replySink)
+            throws IOException, CommandFailed, InterruptedException {
+        ReplyReader replyReader = new ReplyReader(calls, throttle, replySink);
         if (layout.supportsFenceBackups()) {
-            fenceReader = new FenceReader(calls, throttle, fenceSink);
+            fenceReader = new FenceReader(calls, throttle, fenceSink, replyReader);
         } else if (layout.namespaces().stream()
                 .anyMatch(namespace -> !namespace.groups().isEmpty())) {
             warnings.add("This backup has no fences, because a member of the cluster runs an earlier release.");
         }
         read(sink);
+        if (!replyReader.isComplete()) {
+            warnings.add("This backup lacks replies of KV.ONCE, because a member runs an earlier release.");
+        }
     }
 
     /// Reads all keys into `sink`.

@@ -64,7 +64,7 @@ final class CutReader {
 
     /// Makes the cut and passes its keys to `sink`. Returns the last fencing token that the groups have issued.
     ///
-    /// @param fenceReader the reader for the fences; null to skip fences
+    /// @param fenceReader the reader for the fences; null to skip fences and replies
     long read(KeySink sink, @Nullable FenceReader fenceReader) throws IOException, CommandFailed, InterruptedException {
         try {
             List<FrozenGroup> frozen = freeze();
@@ -72,12 +72,9 @@ final class CutReader {
                 long group = groups.get(i);
                 readGroup(group, frozen.get(i).readMillis(), sink);
                 if (fenceReader != null) {
-                    fenceReader.readRaftFences(
-                            namespace,
-                            namespace.groups().indexOf(group),
-                            previousKey -> previousKey == null
-                                    ? sendStep(List.of(group), CutStep.FENCES).getFirst()
-                                    : sendStepWithArgument(group, CutStep.FENCES, previousKey));
+                    int part = namespace.groups().indexOf(group);
+                    fenceReader.readRaftFences(namespace, part, pagesOf(group, CutStep.FENCES));
+                    fenceReader.replyReader().readRaft(namespace, part, cutId, pagesOf(group, CutStep.REPLIES));
                 }
             }
             return frozen.stream().mapToLong(FrozenGroup::lastToken).max().orElse(0);
@@ -85,6 +82,12 @@ final class CutReader {
             // If this request is lost, the leader releases the cut after a few minutes.
             var _ = calls.sendOnce("CUT", joinWithCommas(groups), CutStep.END, cutId);
         }
+    }
+
+    private FenceReader.PageSource pagesOf(long group, CutStep step) {
+        return previousKey -> previousKey == null
+                ? sendStep(List.of(group), step).getFirst()
+                : sendStepWithArgument(group, step, previousKey);
     }
 
     /// Freezes the state of all groups, and returns the frozen state of each group in the order of [#groups].

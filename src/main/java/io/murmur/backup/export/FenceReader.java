@@ -23,20 +23,29 @@ final class FenceReader {
     private final BackupCalls calls;
     private final ReadThrottle throttle;
     private final KeySink sink;
+    private final ReplyReader replyReader;
     private long highestFence;
+    /// Whether the last scan of a Paxos group may have passed replies.
+    private boolean mayHaveReplies;
 
     /// @param sink receives each fence in the form of [Fence#toEntry]
-    FenceReader(BackupCalls calls, ReadThrottle throttle, KeySink sink) {
+    /// @param replyReader reads the replies of `KV.ONCE`, which are stored beside the fences
+    FenceReader(BackupCalls calls, ReadThrottle throttle, KeySink sink, ReplyReader replyReader) {
+        this.replyReader = replyReader;
         this.calls = calls;
         this.throttle = throttle;
         this.sink = sink;
     }
 
-    /// Fetches the fences of one group, page by page.
+    /// Fetches the fences or replies of one group, page by page.
     interface PageSource {
 
         /// Returns the page that follows the key `previousKey`, or the first page if `previousKey` is null.
         Reply page(byte @Nullable [] previousKey) throws CommandFailed, InterruptedException;
+    }
+
+    ReplyReader replyReader() {
+        return replyReader;
     }
 
     long highestFence() {
@@ -69,6 +78,10 @@ final class FenceReader {
             lastIssued = Math.max(
                     lastIssued, scanPaxosGroup(namespace, namespace.groups().get(part), true));
             sink.endPart();
+            // A backup writes one part at a time, so the replies need a second scan.
+            if (mayHaveReplies) {
+                replyReader.readPaxos(namespace, part);
+            }
         }
         return lastIssued;
     }
@@ -94,7 +107,9 @@ final class FenceReader {
         // A page consists of its last key (nil at the end), the last issued token, and the fences.
         List<Reply> page = Resp.elements(calls.send("FENCES", group));
         long lastIssued = Resp.number(page.get(1), 0);
+        mayHaveReplies = false;
         while (page.getFirst() instanceof Reply.Bulk previousKey) {
+            mayHaveReplies |= !ReplyReader.lacksReplies(page);
             for (Reply fence : passesFencesToSink ? Resp.elements(page.get(2)) : List.<Reply>of()) {
                 List<Reply> fields = Resp.elements(fence);
                 add(new Fence(Key.ofOwned(BackupCalls.bytesOf(fields.getFirst())), Resp.number(fields.getLast(), 0)));

@@ -48,7 +48,7 @@ public record Layout(
             return limit.stream().anyMatch(setting -> setting.startsWith("changes="));
         }
 
-        boolean isRaft() {
+        public boolean isRaft() {
             return setting("protocol").equals(ReplicationProtocol.RAFT.settingName());
         }
     }

@@ -64,6 +64,11 @@ public final class Fit {
         return isShortEnough(key) ? null : "a key that is longer than murmur.redis.key-bytes-max";
     }
 
+    /// Returns whether a key has expired by the clock of the cluster.
+    boolean hasExpired(DumpedKey key) {
+        return Payloads.hasExpired(key, cluster.nowMillis());
+    }
+
     /// Returns whether the cluster accepts a key of this length. No command reports the limit, so this method
     /// probes with `EXISTS` whenever earlier probes do not decide the case.
     private boolean isShortEnough(Key key) throws CommandFailed, InterruptedException {

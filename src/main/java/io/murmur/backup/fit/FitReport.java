@@ -1,7 +1,6 @@
 package io.murmur.backup.fit;
 
 import io.murmur.backup.load.KeyNames;
-import io.murmur.backup.load.Payloads;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.tool.CommandFailed;
 import java.util.function.Consumer;
@@ -31,7 +30,7 @@ public final class FitReport {
     ///
     /// @param source the protocol of the key's original namespace, or [Fit#SOURCE_REDIS]
     public boolean check(DumpedKey key, String source) throws CommandFailed, InterruptedException {
-        if (Payloads.hasExpired(key)) {
+        if (fit.hasExpired(key)) {
             expiredCount++;
             return false;
         }
@@ -70,7 +69,7 @@ public final class FitReport {
     /// found any unfit key. Returns true for an expired key, so that the loader skips and counts it.
     public boolean fits(DumpedKey key, String source) throws CommandFailed, InterruptedException {
         // The order of the conditions matters: only the last one decodes the value.
-        return unfit.isEmpty() || Payloads.hasExpired(key) || fit.misfitReason(key, source) == null;
+        return unfit.isEmpty() || fit.hasExpired(key) || fit.misfitReason(key, source) == null;
     }
 
     /// See [SizeCheck#requireRoom].

@@ -64,9 +64,9 @@ final class BatchLoad {
         List<DumpedKey> expired = new ArrayList<>();
         for (DumpedKey dumped : keys) {
             TargetNamespace namespace = cluster.namespaceOf(dumped.key());
-            DumpedKey key = namespace.isLeaderless() ? dumped : dumped.withoutExpiredValues(System.currentTimeMillis());
+            DumpedKey key = namespace.isLeaderless() ? dumped : dumped.withoutExpiredValues(cluster.nowMillis());
             Value text = namespace.together() && key.expiresAt() == DumpedKey.NEVER ? stringValueForSet(key) : null;
-            if (Payloads.hasExpired(key)) {
+            if (Payloads.hasExpired(key, cluster.nowMillis())) {
                 expired.add(key);
             } else if (SiblingWriter.isNeeded(key, namespace)) {
                 Reply reply = restore(new DumpedKey(key.key(), key.lastExpiresAt(), LoadingMark.PLACEHOLDER_PAYLOAD));
@@ -233,7 +233,7 @@ final class BatchLoad {
         boolean isOwnWrite = isRetry
                 && hasCode(reply, "BUSYKEY")
                 && session.send(TargetCommand.forKey(key.key(), "DUMP")) instanceof Reply.Bulk found
-                && Payloads.haveSameContent(found.bytes(), key.payload().bytes());
+                && Payloads.haveSameContent(found.bytes(), key.payload().bytes(), cluster.nowMillis());
         if (!isOwnWrite) {
             return reply;
         }
@@ -347,7 +347,7 @@ final class BatchLoad {
         Reply reply = createMarked(key, values.getFirst());
         byte[] context = ContextToken.empty(key.key());
         for (int i = 1; i < values.size() && !(reply instanceof Reply.Failure); i++) {
-            long remainingMillis = Math.max(1, loadingMarkOf(key) - System.currentTimeMillis());
+            long remainingMillis = Math.max(1, loadingMarkOf(key) - cluster.nowMillis());
             reply = session.send(TargetCommand.forKey(
                     key.key(), "KV.SET", values.get(i), "CONTEXT", context, "PX", remainingMillis));
             if (hasCode(reply, "TOOMANYSIBLINGS")) {

@@ -39,7 +39,7 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
     /// Returns the state of each key, in the order of `keys`.
     public List<State> compare(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
         List<Long> storedExpiries = fetchExpiryTimes(keys);
-        long now = System.currentTimeMillis();
+        long now = cluster.nowMillis();
         Set<Key> matchingKeys = withEqualValues(IntStream.range(0, keys.size())
                 .filter(i -> storedExpiries.get(i) != NO_KEY)
                 .mapToObj(i -> keys.get(i).withoutExpiredValues(now))
@@ -120,7 +120,7 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
             DumpedKey key = smallKeys.get(i);
             // If `DUMP` fails, for example because the reply is too large, compare page by page instead.
             if (dumps.get(i) instanceof Reply.Bulk stored
-                    ? Payloads.haveSameContent(stored.bytes(), key.payload().bytes())
+                    ? Payloads.haveSameContent(stored.bytes(), key.payload().bytes(), cluster.nowMillis())
                     : dumps.get(i) instanceof Reply.Failure && isEqualInPages(key)) {
                 matchingKeys.add(key.key());
             }
@@ -142,7 +142,7 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
                 matchingKeys.add(key);
             } else {
                 queriedKeys.add(key);
-                lengths.add(LargeValues.lengthCheckFor(key.key(), content));
+                lengths.add(new LargeValues(session).lengthCheckFor(key.key(), content));
             }
         }
         List<TargetSession.Result> stored = session.sendAll(

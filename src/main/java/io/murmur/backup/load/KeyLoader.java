@@ -117,18 +117,18 @@ public final class KeyLoader implements AutoCloseable {
         return new KeyLoader(cluster, new LoadCounter((_, _) -> {}), Fence::raise);
     }
 
-    /// Queues a key. Blocks while too many bytes are in flight. If the key has expired according to this machine's
+    /// Queues a key. Blocks while too many bytes are in flight. If the key has expired by the cluster's
     /// clock, it is skipped and replaces nothing.
     ///
     /// @throws CommandFailed if loading cannot continue. See [TargetSession] for the causes.
     public void add(DumpedKey key) throws CommandFailed, InterruptedException {
         if (key.key().database() < cluster.databases()) {
             Batch batch = batchFor(cluster.namespaceOf(key.key()));
-            evictableCount += cluster.mayEvict(key) && !Payloads.hasExpired(key) ? 1 : 0;
+            evictableCount += cluster.mayEvict(key) && !Payloads.hasExpired(key, cluster.nowMillis()) ? 1 : 0;
             if (batch.add(key)) {
                 dispatch(batch);
             }
-        } else if (Payloads.hasExpired(key)) {
+        } else if (Payloads.hasExpired(key, cluster.nowMillis())) {
             counter.expired();
         } else {
             counter.refused(key, "its database is switched off; run murmur databases --on");

@@ -31,8 +31,8 @@ public record LargeValues(TargetSession session) {
     /// @param expected the reply to `query` if the cluster has the complete value
     record LengthCheck(TargetCommand query, int expected) {}
 
-    static LengthCheck lengthCheckFor(Key key, Content content) {
-        return switch (Payloads.withoutExpired(content)) {
+    LengthCheck lengthCheckFor(Key key, Content content) {
+        return switch (Payloads.withoutExpired(content, session.nowMillis())) {
             case Content.Text(var text) -> new LengthCheck(TargetCommand.forKey(key, "STRLEN"), text.length());
             case Content.Items(var items) -> new LengthCheck(TargetCommand.forKey(key, "LLEN"), items.size());
             case Content.ExpiringHash(var valuesByName, _) ->
@@ -115,7 +115,8 @@ public record LargeValues(TargetSession session) {
         }
         // For a hash with expiring fields, each field's expiry time must match too. -1 means that the field never
         // expires.
-        return !(Payloads.withoutExpired(content) instanceof Content.ExpiringHash(var valuesByName, var expiryTimes))
+        return !(Payloads.withoutExpired(content, session.nowMillis())
+                        instanceof Content.ExpiringHash(var valuesByName, var expiryTimes))
                 || valuesByName.size()
                         == matchCount(
                                 List.copyOf(valuesByName.keySet()),

@@ -86,20 +86,19 @@ public final class Payloads {
         return DumpReader.losses(payload, LIMITS);
     }
 
-    /// Returns whether the key, or every field of it, has expired according to this machine's clock.
-    public static boolean hasExpired(DumpedKey key) {
-        long now = System.currentTimeMillis();
-        return key.lastExpiresAt() <= now
+    /// Returns whether the key, or every field of it, has expired.
+    public static boolean hasExpired(DumpedKey key, long nowMillis) {
+        return key.lastExpiresAt() <= nowMillis
                 || (DumpWriter.mayHaveExpiringFields(key.payload().bytes())
                         && decodeOrNull(key.payload().bytes())
                                 instanceof Content.ExpiringHash(var allFields, var expiryTimes)
                         // Every field has an expiry time, and even the latest of these times has passed.
                         && expiryTimes.size() == allFields.size()
-                        && Collections.max(expiryTimes.values()) <= now);
+                        && Collections.max(expiryTimes.values()) <= nowMillis);
     }
 
-    /// Returns whether two payloads hold the same value, regardless of their encodings.
-    public static boolean haveSameContent(byte[] one, byte[] other) {
+    /// Returns whether two payloads hold the same value, regardless of their encodings and expired fields.
+    public static boolean haveSameContent(byte[] one, byte[] other, long nowMillis) {
         if (Arrays.equals(one, other)) {
             return true;
         }
@@ -111,7 +110,9 @@ public final class Payloads {
         if (first instanceof Content.Text(var left) && second instanceof Content.Text(var right)) {
             return left.equals(right) || haveSameRegisters(left.bytes(), right.bytes());
         }
-        return first != null && second != null && withoutExpired(first).equals(withoutExpired(second));
+        return first != null
+                && second != null
+                && withoutExpired(first, nowMillis).equals(withoutExpired(second, nowMillis));
     }
 
     /// Clears the parts of a stream that cannot be compared. Redis does not replicate the time at which a consumer
@@ -132,8 +133,8 @@ public final class Payloads {
 
     /// Removes the hash fields that have expired. A payload can still contain such fields if they were not deleted
     /// yet.
-    static Content withoutExpired(Content content) {
-        return content instanceof Content.ExpiringHash hash ? hash.withoutExpired(System.currentTimeMillis()) : content;
+    static Content withoutExpired(Content content, long nowMillis) {
+        return content instanceof Content.ExpiringHash hash ? hash.withoutExpired(nowMillis) : content;
     }
 
     /// Returns whether two strings are HyperLogLogs with equal registers. Their bytes can still differ, because a

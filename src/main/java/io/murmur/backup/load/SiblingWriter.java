@@ -24,7 +24,7 @@ record SiblingWriter(TargetSession session) {
 
     /// Writes the values of a key that holds only the placeholder. After an error, the key is deleted.
     Reply fill(DumpedKey key, TargetNamespace namespace) throws CommandFailed, InterruptedException {
-        DumpedKey live = key.withoutExpiredValues(System.currentTimeMillis());
+        DumpedKey live = key.withoutExpiredValues(session.nowMillis());
         Reply reply = rewritePlaceholder(live);
         if (reply instanceof Reply.Bulk placeholderContext) {
             // Readers see the newest value first. With `last-writer`, a sibling would only hide the placeholder.
@@ -49,7 +49,7 @@ record SiblingWriter(TargetSession session) {
     private Reply rewritePlaceholder(DumpedKey key) throws CommandFailed, InterruptedException {
         List<Object> arguments = new ArrayList<>(List.of(LoadingMark.PLACEHOLDER));
         if (key.lastExpiresAt() != DumpedKey.NEVER) {
-            arguments.addAll(List.of("PX", Math.max(1, key.lastExpiresAt() - System.currentTimeMillis())));
+            arguments.addAll(List.of("PX", Math.max(1, key.lastExpiresAt() - session.nowMillis())));
         }
         return session.send(TargetCommand.forKey(key.key(), "KV.SET", arguments.toArray()));
     }

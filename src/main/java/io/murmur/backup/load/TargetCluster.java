@@ -27,14 +27,12 @@ import java.util.function.Consumer;
 /// It also creates sessions.
 ///
 /// Sessions connect to the *plain ports*, on which each node behaves like a single Redis server with all keys.
-/// Immutable.
+/// Thread-safe.
 public final class TargetCluster {
 
     /// The value limit to assume if the user is not allowed to query it. It is the smallest default of
     /// `murmur.redis.value-bytes-max`.
     private static final int VALUE_BYTES_ASSUMED = 4 << 20;
-
-    private static final long CLOCK_AHEAD_SECONDS_MAX = 30;
 
     private final List<Address> addresses;
     private final RedisLogin login;
@@ -42,6 +40,7 @@ public final class TargetCluster {
     private final List<TargetNamespace> namespaces;
     /// The prefix of each namespace, such as `orders:`, in the order of [#namespaces].
     private final List<byte[]> prefixes;
+    private final ClusterTime time;
     private final int databases;
     private final int valueBytesMax;
     private final WriteLimits writeLimits;
@@ -54,11 +53,13 @@ public final class TargetCluster {
             RedisLogin login,
             Duration retryTimeout,
             int databases,
+            ClusterTime time,
             Reply topology,
             Reply configReply) {
         this.login = login;
         this.retryTimeout = retryTimeout;
         this.databases = databases;
+        this.time = time;
         this.addresses = addressesOf(firstAddress, topology);
         this.namespaces = Resp.elements(Resp.field(topology, "namespaces")).stream()
                 .map(TargetCluster::parseNamespace)
@@ -104,13 +105,15 @@ public final class TargetCluster {
     /// @param databases the number of databases that clients can select
     public static TargetCluster discoverAt(Address plainPort, RedisLogin login, Duration retryTimeout, int databases)
             throws CommandFailed, InterruptedException {
-        try (TargetSession session = new TargetSession(List.of(plainPort), login, retryTimeout, false)) {
+        ClusterTime time = new ClusterTime();
+        try (TargetSession session = new TargetSession(List.of(plainPort), login, retryTimeout, false, time)) {
             Reply topology = session.sendOrThrow(0, "KV.TOPOLOGY");
+            time.read(topology, session);
             // The user may lack the permission for CONFIG. The constructor then assumes a default limit.
             Reply configReply = session.sendWithoutRetry(
                             List.of(new TargetCommand(0, Resp.request("CONFIG", "GET", "proto-*"))))
                     .getFirst();
-            return new TargetCluster(plainPort, login, retryTimeout, databases, topology, configReply);
+            return new TargetCluster(plainPort, login, retryTimeout, databases, time, topology, configReply);
         }
     }
 
@@ -150,7 +153,7 @@ public final class TargetCluster {
 
     /// Returns a new session, which connects on first use.
     public TargetSession session() {
-        return new TargetSession(addresses, login, retryTimeout, hasStaleReads);
+        return new TargetSession(addresses, login, retryTimeout, hasStaleReads, time);
     }
 
     /// Returns the time on the reachable node whose clock is furthest behind, in microseconds since 1970.
@@ -158,7 +161,7 @@ public final class TargetCluster {
         long earliestMicros;
         // The first request is retried, so that at least one node's time is known. The others are sent only once.
         try (TargetSession anySession = session()) {
-            earliestMicros = parseMicros(anySession.sendOrThrow(0, "TIME"));
+            earliestMicros = ClusterTime.microsOf(anySession.sendOrThrow(0, "TIME"));
         }
         for (TargetSession nodeSession : sessionPerNode()) {
             earliestMicros =
@@ -167,28 +170,9 @@ public final class TargetCluster {
         return earliestMicros;
     }
 
-    /// Checks this machine's clock before keys are loaded. A load skips the keys that have expired by that clock, and
-    /// `restore --exact` deletes them.
-    ///
-    /// @param ownMillis the time on this machine
-    /// @throws CommandFailed if that time is far ahead of every node that reports its time
-    public void requireClockNotAhead(long ownMillis) throws CommandFailed, InterruptedException {
-        long aheadSeconds = 0;
-        for (TargetSession nodeSession : sessionPerNode()) {
-            OptionalLong nodeMicros = readClockMicros(nodeSession);
-            if (nodeMicros.isPresent()) {
-                aheadSeconds = ownMillis / 1_000 - nodeMicros.getAsLong() / 1_000_000;
-                if (aheadSeconds <= CLOCK_AHEAD_SECONDS_MAX) {
-                    return;
-                }
-            }
-        }
-        if (aheadSeconds > 0) {
-            throw new CommandFailed(
-                    ExitCode.FAILURE,
-                    "nothing was written, because this machine's clock is " + aheadSeconds + " s ahead of the"
-                            + " cluster's, and live keys would count as expired. Correct the wrong clock");
-        }
+    /// Returns the time by which the cluster lets keys expire, in milliseconds since 1970.
+    public long nowMillis() {
+        return time.millis();
     }
 
     /// Asks a node for its time once, and closes the session. The result is empty if the node fails or refuses.
@@ -197,19 +181,14 @@ public final class TargetCluster {
             Reply time = nodeSession
                     .sendWithoutRetry(List.of(new TargetCommand(0, Resp.request("TIME"))))
                     .getFirst();
-            return time instanceof Reply.Failure ? OptionalLong.empty() : OptionalLong.of(parseMicros(time));
+            return time instanceof Reply.Failure ? OptionalLong.empty() : OptionalLong.of(ClusterTime.microsOf(time));
         }
-    }
-
-    private static long parseMicros(Reply time) {
-        List<Reply> parts = Resp.elements(time);
-        return Resp.number(parts.getFirst(), 0) * 1_000_000 + Resp.number(parts.getLast(), 0);
     }
 
     /// Returns one session for each node. These sessions do not fail over to other nodes.
     public List<TargetSession> sessionPerNode() {
         return addresses.stream()
-                .map(port -> new TargetSession(List.of(port), login, retryTimeout, hasStaleReads))
+                .map(port -> new TargetSession(List.of(port), login, retryTimeout, hasStaleReads, time))
                 .toList();
     }
 

@@ -55,6 +55,7 @@ public final class TargetSession implements AutoCloseable {
     /// Whether a namespace is known to have stale reads by default.
     private final boolean hasStaleReads;
 
+    private final ClusterTime time;
     private final String operationId = UUID.randomUUID().toString();
     /// The databases for which `SELECT` has succeeded on the current connection.
     private final BitSet verifiedDatabases = new BitSet();
@@ -66,7 +67,9 @@ public final class TargetSession implements AutoCloseable {
     private long pauseMillis;
     private long failingSinceNanos;
 
-    TargetSession(List<Address> addresses, RedisLogin login, Duration retryTimeout, boolean hasStaleReads) {
+    TargetSession(
+            List<Address> addresses, RedisLogin login, Duration retryTimeout, boolean hasStaleReads, ClusterTime time) {
+        this.time = time;
         this.hasStaleReads = hasStaleReads;
         this.addresses = addresses;
         this.login = login;
@@ -88,6 +91,11 @@ public final class TargetSession implements AutoCloseable {
             switchNode();
         }
         return -1;
+    }
+
+    /// See [TargetCluster#nowMillis].
+    public long nowMillis() {
+        return time.millis();
     }
 
     /// Sends a command that is safe to execute twice.
@@ -150,6 +158,7 @@ public final class TargetSession implements AutoCloseable {
     /// Sends commands as a pipeline, and retries those that fail temporarily. A retry can reorder the commands, and
     /// can execute a command twice.
     public List<Result> sendAll(List<TargetCommand> commands) throws CommandFailed, InterruptedException {
+        time.renewIfDue(this);
         List<Result> results = new ArrayList<>(Collections.nCopies(commands.size(), new Result(Replies.NULL, false)));
         // The indexes of the commands that have no final reply yet.
         List<Integer> open = IntStream.range(0, commands.size()).boxed().toList();

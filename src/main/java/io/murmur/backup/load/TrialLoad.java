@@ -143,7 +143,7 @@ public final class TrialLoad {
     private Reply execute(List<Request> requests, int reservedBytes) {
         var workspace = new Workspace(
                 new Rows(),
-                System.currentTimeMillis(),
+                cluster.nowMillis(),
                 ENVIRONMENT,
                 () -> 0,
                 cluster.writeLimits().changeBytes());

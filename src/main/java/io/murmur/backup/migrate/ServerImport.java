@@ -112,7 +112,7 @@ final class ServerImport implements AutoCloseable {
         output.printLine("Copying with SCAN and DUMP. Changes are not followed, so no client should write to Redis.");
         List<SourceKeys> sources = new ArrayList<>();
         for (SourceServer server : sourceServers.all()) {
-            sources.add(new SourceKeys(server));
+            sources.add(new SourceKeys(server, keyImport.cluster()::nowMillis));
             // A server that does not know the command has no functions.
             if (server.listLibraries() instanceof Reply.Failure failure
                     && !failure.message().startsWith("unknown command")) {

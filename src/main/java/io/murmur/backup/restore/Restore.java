@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Restores a backup into a running cluster. `murmur restore` calls this class.
 ///
-/// All checks come before the first write. The restore then writes the token counters, fences, scripts, libraries of
-/// functions, keys and users, in that order. A *token counter* issues the fencing tokens of locks, and a *fence* is the
-/// highest token that a key has seen.
+/// All checks come before the first write. The restore then writes the token counters, fences, replies of `KV.ONCE`,
+/// scripts, libraries of functions, keys and users, in that order. A *token counter* issues the fencing tokens of
+/// locks, and a *fence* is the highest token that a key has seen.
 ///
 /// - Counters precede fences, because a restored fence could otherwise reject the token of a lock's new holder.
-/// - Fences precede keys, so that no key is ever unprotected.
+/// - Fences and replies precede keys, so that no key is ever unprotected against a stale holder or a retry.
 /// - Users come last, because they can change the password that the other steps need.
 public record Restore(
         SelectedKeys selectedKeys,
@@ -160,6 +160,9 @@ public record Restore(
                 checked.incrementAndGet();
             });
             selectedKeys.forEachFence(survey::addFence);
+            if (selectedKeys.selection().keepsNamespaces()) {
+                selectedKeys.checkReplies();
+            }
         }
         boolean matchesNoKey = survey.keyCount() == 0
                 && !selectedKeys.selection().isFull()
@@ -241,6 +244,7 @@ public record Restore(
             @Nullable UserRestore userRestore)
             throws IOException, CommandFailed, InterruptedException {
         LoadResult fenceResult = loadFences(survey);
+        new ReplyRestore(selectedKeys, cluster, session).run(out);
         for (String script : scripts) {
             session.sendOrThrow(0, "SCRIPT", "LOAD", script.getBytes(StandardCharsets.ISO_8859_1));
         }

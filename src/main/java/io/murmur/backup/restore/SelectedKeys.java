@@ -4,6 +4,7 @@ import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.KeyReader;
 import io.murmur.backup.archive.Manifest;
+import io.murmur.backup.archive.ReplyEntry;
 import io.murmur.backup.changes.ReplayedKeys;
 import io.murmur.backup.changes.RestorePoint;
 import io.murmur.backup.load.Fence;
@@ -67,6 +68,16 @@ public record SelectedKeys(Archive archive, RestorePoint point, Selection select
                 }
             }
             visitChanged(namespace, true, visitor);
+        }
+    }
+
+    /// Reads the replies of `KV.ONCE`, as a restore would.
+    public void checkReplies() throws IOException {
+        for (ClusterState.Namespace namespace : namespaces()) {
+            KeyReader replies = archive.read(backup(), Manifest.repliesName(namespace.name()));
+            for (DumpedKey stored = replies.next(); stored != null; stored = replies.next()) {
+                var _ = ReplyEntry.fromEntry(stored);
+            }
         }
     }
 

@@ -44,6 +44,11 @@ public record Selection(Kind kind, List<String> namespaces, Value oldPrefix, Val
         return kind == Kind.ALL || kind == Kind.NAMESPACE;
     }
 
+    /// Returns whether the selection consists of whole namespaces with all their databases, under their own names.
+    boolean keepsNamespaces() {
+        return hasWholeNamespaces() && databaseMask == Key.ALL_DATABASES && oldPrefix.equals(newPrefix);
+    }
+
     /// Returns the key under its new name, or null if the key is not selected.
     @Nullable
     DumpedKey apply(DumpedKey dumpedKey) {

@@ -30,7 +30,7 @@ public final class SurplusKeys {
     private final Selection selection;
     private final TargetCluster cluster;
     private final Scratch.Rows restored;
-    private final long startMillis = System.currentTimeMillis();
+    private final long startMillis;
 
     /// @throws CommandFailed if the restore does not know all keys that the selection had
     public SurplusKeys(SelectedKeys keys, TargetCluster cluster, Scratch scratch) throws CommandFailed {
@@ -40,6 +40,7 @@ public final class SurplusKeys {
             throw new CommandFailed(ExitCode.USAGE, "nothing was restored, because --exact " + reason);
         }
         this.cluster = cluster;
+        this.startMillis = cluster.nowMillis();
         this.restored = scratch.newRows();
     }
 

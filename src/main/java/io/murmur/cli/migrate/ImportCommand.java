@@ -109,7 +109,6 @@ public final class ImportCommand implements Callable<Integer> {
         try (NodeClient node = nodeOptions.connect()) {
             cluster = TargetCluster.discover(node, output::printLine);
         }
-        cluster.requireClockNotAhead(System.currentTimeMillis());
         Import importer = new Import(cluster, settings, output);
         if (url == null) {
             importer.fromFile(source);

@@ -4,6 +4,7 @@ import io.murmur.backup.changes.Moment;
 import io.murmur.backup.changes.Moments;
 import io.murmur.tool.CommandFailed;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Locale;
@@ -39,8 +40,9 @@ final class MomentOptions {
     /// Checks the options, and converts a relative time to an absolute one. Returns null if no moment is wanted.
     ///
     /// @param environment the environment variables
+    /// @param nowMillis the present, from which a relative time counts
     @Nullable
-    Parsed parse(CommandLine command, Map<String, String> environment) throws CommandFailed {
+    Parsed parse(CommandLine command, Map<String, String> environment, long nowMillis) throws CommandFailed {
         String word = time == null ? "" : time.strip().toLowerCase(Locale.ROOT);
         ZoneId zone = ZoneId.systemDefault();
         if (time != null && isBeforeFlush) {
@@ -48,13 +50,14 @@ final class MomentOptions {
         } else if (word.equals("latest")) {
             return new Parsed(new Moment.Latest(), zone, acceptsLoss);
         } else if (word.equals("now")) {
-            return new Parsed(new Moment.Now(System.currentTimeMillis()), zone, acceptsLoss);
+            return new Parsed(new Moment.Now(nowMillis), zone, acceptsLoss);
         } else if (acceptsLoss) {
             throw new ParameterException(command, "--accept-loss needs --at latest.");
         } else if (time == null) {
             return isBeforeFlush ? new Parsed(new Moment.BeforeLastFlush(), zone, false) : null;
         }
-        ZonedDateTime moment = Moments.parse(time, Clock.system(zone), environment.get("TZ"));
+        ZonedDateTime moment =
+                Moments.parse(time, Clock.fixed(Instant.ofEpochMilli(nowMillis), zone), environment.get("TZ"));
         return new Parsed(new Moment.At(moment.toInstant().toEpochMilli()), moment.getZone(), false);
     }
 }

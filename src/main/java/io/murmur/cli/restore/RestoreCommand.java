@@ -116,16 +116,17 @@ public final class RestoreCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--exact deletes keys, so it needs --namespace, --prefix or --key.");
         }
-        MomentOptions.Parsed moment = momentOptions.parse(spec.commandLine(), environment);
+        // This reports a malformed moment before any connection is made. Its value depends on the cluster's clock.
+        boolean hasMoment = momentOptions.parse(spec.commandLine(), environment, System.currentTimeMillis()) != null;
         PrintWriter out = spec.commandLine().getOut();
         try (Archive archive = archiveOptions.opener().open(target);
                 NodeClient node = nodeOptions.connect();
-                Scratch scratch = moment != null || options.isExact() ? scratchOptions.open() : null) {
+                Scratch scratch = hasMoment || options.isExact() ? scratchOptions.open() : null) {
             NodeStatus.Cluster cluster = node.status().cluster();
             String clusterId = cluster == null ? "" : cluster.id();
             ProgressLine progress = new ProgressLine(out, isTerminal);
             TargetCluster into = TargetCluster.discover(node, progress::printLine);
-            into.requireClockNotAhead(System.currentTimeMillis());
+            MomentOptions.Parsed moment = momentOptions.parse(spec.commandLine(), environment, into.nowMillis());
             var source = new SourceChoice(archive, archive.survey(), backupName, sourceId, selectionOptions, out);
             SelectedKeys keys = moment == null
                     ? source.selectBackup(into, clusterId)

@@ -4,6 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.state.Caller;
+import io.murmur.engine.StoredReply;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;
@@ -137,6 +138,14 @@ final class Register {
     @Nullable
     Item find(Key row) {
         return items.get(row);
+    }
+
+    /// Returns the rows in which `KV.ONCE` keeps replies.
+    List<StoredReply> onceReplies() {
+        return items.entrySet().stream()
+                .filter(row -> row.getKey().isInAnyOf(HiddenKeys.REPLY_DATABASES))
+                .map(row -> StoredReply.of(row.getKey(), row.getValue()))
+                .toList();
     }
 
     /// Sets or removes a row.

@@ -2,6 +2,7 @@ package io.murmur.consensus.paxos;
 
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.Sequenced;
+import io.murmur.engine.StoredReply;
 import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.FunctionsVersion;
 import io.murmur.engine.keyspace.HiddenKeys;
@@ -34,7 +35,10 @@ record Target(Key key, Use use) {
             return new Target(HiddenKeys.KEYLESS, Use.READ);
         }
         Request command = unwrappedCommandOf(operation);
-        if ((command.is(0, KeyCommands.FLUSH_KEY) || command.is(0, Sequenced.SETTLE)) && command.size() > 1) {
+        if ((command.is(0, KeyCommands.FLUSH_KEY)
+                        || command.is(0, Sequenced.SETTLE)
+                        || command.is(0, StoredReply.RESTORE))
+                && command.size() > 1) {
             return new Target(Key.inDatabase(database, command.bytesAt(1)), Use.WRITE);
         } else if (command.is(0, FunctionsVersion.COMMAND)) {
             return new Target(HiddenKeys.FUNCTIONS_REGISTER, Use.EITHER);

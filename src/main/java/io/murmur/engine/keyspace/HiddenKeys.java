@@ -32,6 +32,9 @@ public final class HiddenKeys {
     /// The bit mask of the databases that contain the rows of [#fence].
     public static final int FENCE_DATABASES = 1 << FENCES;
 
+    /// The bit mask of the databases that contain the rows of [#storedReply] and [#lastOperation].
+    public static final int REPLY_DATABASES = (1 << STORED_REPLIES) | (1 << LAST_OPERATIONS);
+
     /// The row that stores the last page number that was allocated. It does not exist until the first page is
     /// created.
     public static final Key LAST_PAGE = page(0);

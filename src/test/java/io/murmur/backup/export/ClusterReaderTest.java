@@ -133,7 +133,7 @@ final class ClusterReaderTest {
                     Resp.text(client.sendOrThrow(0, "KV.LOCK", "lock", "me", 1000)),
                     "GET",
                     "spread:key");
-            reader.read(new DisturbingSink(new DiscardingSink(), fence), new DiscardingSink());
+            reader.read(new DisturbingSink(new DiscardingSink(), fence), new DiscardingSink(), new DiscardingSink());
             long token = Resp.number(client.sendOrThrow(0, "KV.UNFENCE", "spread:key"), 0);
             assertTrue(token > 0);
             assertEquals(token, reader.fencingTokens().get("default"));

@@ -132,7 +132,7 @@ final class KeyLoaderTest {
         Reply found = session.send(TargetCommand.forKey(key.key(), "DUMP"));
         assertTrue(
                 found instanceof Reply.Bulk bulk
-                        && Payloads.haveSameContent(bulk.bytes(), key.payload().bytes()),
+                        && Payloads.haveSameContent(bulk.bytes(), key.payload().bytes(), cluster.nowMillis()),
                 key.key().toString());
         assertEquals(
                 Reply.number(key.expiresAt() == DumpedKey.NEVER ? -1 : key.expiresAt()),
@@ -606,16 +606,6 @@ final class KeyLoaderTest {
                 .toList();
         assertEquals(400, load(limited, false, keys).loaded());
         assertHolds(keys.getLast());
-    }
-
-    @Test
-    void refusesAMachineWhoseClockIsAhead() throws Exception {
-        long nodeMillis = cluster.earliestClockMicros() / 1_000;
-        cluster.requireClockNotAhead(nodeMillis + 20_000);
-        cluster.requireClockNotAhead(nodeMillis - 3_600_000);
-        CommandFailed failed =
-                assertThrows(CommandFailed.class, () -> cluster.requireClockNotAhead(nodeMillis + 3_600_000));
-        assertTrue(String.valueOf(failed.getMessage()).contains("s ahead of the cluster's"), failed.getMessage());
     }
 
     @Test

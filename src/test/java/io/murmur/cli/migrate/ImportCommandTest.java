@@ -711,7 +711,7 @@ final class ImportCommandTest {
                 IntStream.range(0, 30).mapToObj(i -> Key.of("large:" + i)).toList();
         List<Key> read = new ArrayList<>();
         try (SourceServers source = SourceServers.find(SourceUrl.parse(url, null, null), _ -> {})) {
-            new SourceKeys(source.all().getFirst()).read(keys, true, copies -> {
+            new SourceKeys(source.all().getFirst(), () -> 0).read(keys, true, copies -> {
                 assertTrue(copies.size() <= keysMax, copies.size() + " keys");
                 copies.forEach(
                         copy -> read.add(Objects.requireNonNull(copy.value()).key()));

@@ -1,7 +1,8 @@
 package io.murmur.cli.restore;
 
+import static io.murmur.cli.restore.CommandRuns.assertSays;
+import static io.murmur.cli.restore.CommandRuns.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.backup.export.Layout;
 import io.murmur.backup.load.TargetCommand;
@@ -13,8 +14,6 @@ import io.murmur.resp.Reply;
 import io.murmur.testing.Full;
 import io.murmur.transport.redis.Resp;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -137,16 +136,5 @@ final class FenceBackupTest {
                 new CommandLine(new RestoreCommand(Map.of(), false)),
                 Stream.concat(Stream.of("--from", archive(), "--address", node.httpAddress(1)), Stream.of(options))
                         .toArray(String[]::new));
-    }
-
-    private static String run(CommandLine command, String... arguments) {
-        StringWriter output = new StringWriter();
-        PrintWriter writer = new PrintWriter(output, true);
-        assertEquals(0, command.setOut(writer).setErr(writer).execute(arguments), output::toString);
-        return output.toString();
-    }
-
-    private static void assertSays(String expected, String output) {
-        assertTrue(output.contains(expected), output);
     }
 }

@@ -90,7 +90,7 @@ public final class Comparison {
     public Result run(SourceServers servers, LibraryFollower.Result libraries)
             throws CommandFailed, InterruptedException {
         for (SourceServer server : servers.all()) {
-            SourceKeys source = new SourceKeys(server);
+            SourceKeys source = new SourceKeys(server, destination.session()::nowMillis);
             expiryToleranceMillis = source.hasExactExpiry() ? 0 : EXPIRY_TOLERANCE_MILLIS;
             source.forEach(this::add);
             compareBatch();
@@ -173,8 +173,8 @@ public final class Comparison {
         }
     }
 
-    private static boolean isExpiring(DumpedKey key) {
-        long soonMillis = System.currentTimeMillis() + EXPIRY_TOLERANCE_MILLIS;
+    private boolean isExpiring(DumpedKey key) {
+        long soonMillis = destination.session().nowMillis() + EXPIRY_TOLERANCE_MILLIS;
         return key.expiresAt() <= soonMillis
                 || (Payloads.decodeOrNull(key.payload().bytes())
                                 instanceof Content.ExpiringHash(_, var fieldExpiries)
@@ -184,7 +184,12 @@ public final class Comparison {
     /// Describes how the cluster's value differs from the value in Redis. Returns null if no difference is found.
     private @Nullable String describeDifference(DumpedKey key, Reply dump) throws CommandFailed, InterruptedException {
         if (dump instanceof Reply.Bulk stored) {
-            return Payloads.haveSameContent(stored.bytes(), key.payload().bytes()) ? null : "another value";
+            return Payloads.haveSameContent(
+                            stored.bytes(),
+                            key.payload().bytes(),
+                            destination.session().nowMillis())
+                    ? null
+                    : "another value";
         } else if (!(dump instanceof Reply.Failure)) {
             return "missing in the cluster";
         }

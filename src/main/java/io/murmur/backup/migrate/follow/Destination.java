@@ -135,7 +135,7 @@ public final class Destination implements AutoCloseable {
             return false;
         }
         loader.add(value);
-        return !Payloads.hasExpired(value);
+        return !Payloads.hasExpired(value, cluster.nowMillis());
     }
 
     /// Handles new data in Redis that does not fit: records it as skipped if that is allowed, and otherwise fails

@@ -68,7 +68,7 @@ public final class Follower {
             throws CommandFailed, InterruptedException, IOException {
         this.link = link;
         this.stream = new ChangeStream(link, database, KnownCommands.TABLE, destination);
-        this.source = new SourceKeys(link.server());
+        this.source = new SourceKeys(link.server(), destination.session()::nowMillis);
         this.destination = destination;
         this.libraries = libraries;
         this.isOnlySource = isOnlySource;

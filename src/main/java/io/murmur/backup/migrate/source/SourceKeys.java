@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the current keys of one Redis server with `SCAN` and `DUMP`. A scan can return a key twice.
@@ -41,10 +42,13 @@ public final class SourceKeys implements KeySource {
     }
 
     private final SourceServer server;
+    private final LongSupplier clusterMillis;
     private final boolean hasExactExpiry;
     private int batchKeyLimit = BATCH_KEYS_INITIAL;
 
-    public SourceKeys(SourceServer server) throws CommandFailed, InterruptedException {
+    /// @param clusterMillis the time of the target cluster, to which a remaining time to live is added
+    public SourceKeys(SourceServer server, LongSupplier clusterMillis) throws CommandFailed, InterruptedException {
+        this.clusterMillis = clusterMillis;
         this.server = server;
         // Redis 6 rejects PEXPIRETIME as an unknown command. The key name does not matter.
         this.hasExactExpiry = !(server.call("PEXPIRETIME", "murmur") instanceof Reply.Failure refusal
@@ -193,7 +197,7 @@ public final class SourceKeys implements KeySource {
         if (!(dump instanceof Reply.Bulk payload) || expiry < -1) {
             return null;
         }
-        long expiresAt = expiry < 0 ? DumpedKey.NEVER : hasExactExpiry ? expiry : System.currentTimeMillis() + expiry;
+        long expiresAt = expiry < 0 ? DumpedKey.NEVER : hasExactExpiry ? expiry : clusterMillis.getAsLong() + expiry;
         return new DumpedKey(key, expiresAt, Value.ofOwned(payload.bytes()));
     }
 }

@@ -27,6 +27,8 @@ public enum CutStep {
     ROWS,
     /// Reads a page of the rows that hold the fences of keys, with the same argument and reply as [#PAGE].
     FENCES,
+    /// Reads a page of the rows that hold the replies of `KV.ONCE`, in the same way.
+    REPLIES,
     /// Releases the frozen rows.
     END;
 

@@ -143,6 +143,7 @@ public final class Cuts {
             case COMMIT -> commit(requireCut(cut), new BytesReader(argument));
             case PAGE -> page(requireCut(cut), after, Key.ALL_DATABASES);
             case FENCES -> page(requireCut(cut), after, HiddenKeys.FENCE_DATABASES);
+            case REPLIES -> page(requireCut(cut), after, HiddenKeys.REPLY_DATABASES);
             case ROWS -> rows(requireFrozenRows(cut), new BytesReader(argument));
             case END -> {
                 release(cuts.remove(id));

@@ -68,7 +68,10 @@ public final class AdminCommands {
         // A client that knows the topology can move to another node by itself.
         call.session().markUsedForDiscovery();
         call.answer(TopologyCommand.buildReply(
-                server.topology().topology(), server.namespaces().current(), server.writeLimits()));
+                server.topology().topology(),
+                server.namespaces().current(),
+                server.writeLimits(),
+                server.cluster().wallMillis()));
     }
 
     private void registerConnectionCommands(CommandRegistry registry) {

@@ -38,28 +38,42 @@ final class TopologyCommand {
     }
 
     /// @param settings has the size limits of the databases
-    static Reply buildReply(Topology topology, Namespaces settings, WriteLimits limits) {
-        return new TopologyCommand(topology, settings).reply(limits);
+    /// @param wallMillis the time that decides whether keys have expired
+    static Reply buildReply(Topology topology, Namespaces settings, WriteLimits limits, long wallMillis) {
+        return new TopologyCommand(topology, settings).reply(limits, wallMillis);
     }
 
-    private Reply reply(WriteLimits limits) {
+    private Reply reply(WriteLimits limits, long wallMillis) {
         List<Topology.Member> members = topology.members();
         int selfIndex = IntStream.range(0, members.size())
                 .filter(index -> members.get(index).node().self())
                 .findFirst()
                 .orElseThrow();
         return Reply.map(
-                Reply.bulk("cluster"), Reply.bulk(topology.clusterId()),
-                Reply.bulk("epoch"), Reply.number(topology.epoch()),
-                Reply.bulk("self"), Reply.number(selfIndex),
-                Reply.bulk("partitions"), Reply.number(topology.replicas().size()),
-                Reply.bulk("features"), listOf(topology.features(), TopologyCommand::enumName),
-                Reply.bulk("nodes"), listOf(members, TopologyCommand::member),
-                Reply.bulk("replicas"), listOf(topology.replicas(), this::replicas),
-                Reply.bulk("namespaces"), listOf(topology.namespaces(), this::namespace),
-                Reply.bulk("round-trip-micros"), roundTripsFrom(members.get(selfIndex)),
-                Reply.bulk("write-limits"), limits.toReply(),
-                Reply.bulk("pipelined-restore"), flag(true));
+                Reply.bulk("cluster"),
+                Reply.bulk(topology.clusterId()),
+                Reply.bulk("epoch"),
+                Reply.number(topology.epoch()),
+                Reply.bulk("self"),
+                Reply.number(selfIndex),
+                Reply.bulk("partitions"),
+                Reply.number(topology.replicas().size()),
+                Reply.bulk("features"),
+                listOf(topology.features(), TopologyCommand::enumName),
+                Reply.bulk("nodes"),
+                listOf(members, TopologyCommand::member),
+                Reply.bulk("replicas"),
+                listOf(topology.replicas(), this::replicas),
+                Reply.bulk("namespaces"),
+                listOf(topology.namespaces(), this::namespace),
+                Reply.bulk("round-trip-micros"),
+                roundTripsFrom(members.get(selfIndex)),
+                Reply.bulk("write-limits"),
+                limits.toReply(),
+                Reply.bulk("pipelined-restore"),
+                flag(true),
+                Reply.bulk("wall-millis"),
+                Reply.number(wallMillis));
     }
 
     /// Returns the round trip time from this node to each member. The times of all pairs would make the reply grow

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.backup;
 
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.capacity.SizeLimit;
 import io.murmur.capacity.WhenFull;
 import io.murmur.cluster.namespace.Namespace;
@@ -9,6 +10,7 @@ import io.murmur.consensus.group.message.CutStep;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.paxos.FenceListing;
+import io.murmur.engine.StoredReply;
 import io.murmur.engine.keys.ListingCommands;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.lock.LockCommands;
@@ -74,6 +76,7 @@ public final class BackupCommands {
                 .serve("KV.BACKUP FENCES", requireAllKeys(this::fences))
                 .serve("KV.BACKUP TOKEN", requireAllKeys(this::token))
                 .serve("KV.BACKUP RAISE", requireAllKeys(this::raise))
+                .serve("KV.BACKUP REPLIES", requireAllKeys(this::replies))
                 .serve("KV.BACKUP SCRIPTS", requireAllKeys(this::scripts))
                 .serveExclusively("KV.BACKUP FUNCTIONS", requireAllKeys(call -> functions(call, registry)))
                 .serve("KV.BACKUP COVERS", requireAllKeys(call -> {
@@ -309,6 +312,24 @@ public final class BackupCommands {
             throw new CommandError("a fencing token is an integer from 1 to " + LockCommands.TOKEN_MAX);
         }
         sendTokenCommand(call, Request.of(LockCommands.RAISE_TOKEN, Long.toString(token)));
+    }
+
+    /// Handles `REPLIES group key replies`, which restores replies of `KV.ONCE`. A Paxos group keeps them with the key.
+    private void replies(Call call) {
+        GroupId group = group(call.request().text(2));
+        byte[] replies = call.request().bytesAt(4);
+        Key key = Key.ofOwned(call.request().bytesAt(3));
+        if (HiddenKeys.isHidden(key)
+                || (isPaxos(call) && !group.equals(queries().plan().groupOf(key)))) {
+            throw new CommandError("the key is not in this group");
+        }
+        try {
+            var _ = StoredReply.decode(replies);
+        } catch (MalformedBytes _) {
+            throw new CommandError("the replies are damaged");
+        }
+        var command = Request.ofBytes(Value.of(StoredReply.RESTORE).bytes(), key.name(), replies);
+        call.await(queries().send(group, key.database(), new GroupOperation.Command(command)), call::answer);
     }
 
     private boolean isPaxos(Call call) {

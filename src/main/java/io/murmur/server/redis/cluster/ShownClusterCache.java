@@ -37,6 +37,11 @@ public final class ShownClusterCache {
         return mode == ServerMode.STANDALONE && view.hasDatabases() ? Key.DATABASES : 1;
     }
 
+    /// See [ClusterView#wallMillis].
+    public long wallMillis() {
+        return view.wallMillis();
+    }
+
     /// Returns whether all members support `KV.ONCE` with a sequence number.
     public boolean hasSequencedOnce() {
         return view.hasSequencedOnce();

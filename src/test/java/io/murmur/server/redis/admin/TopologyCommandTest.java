@@ -51,7 +51,8 @@ final class TopologyCommandTest {
                 TopologyCommand.buildReply(
                         topology,
                         new Namespaces(TestNamespace.active("default", 2, 2), List.of()),
-                        new WriteLimits(1, 2, 3, 4)),
+                        new WriteLimits(1, 2, 3, 4),
+                        5),
                 RespVersion.RESP3);
 
         assertEquals(
@@ -67,7 +68,8 @@ final class TopologyCommandTest {
                 leaders: [1, 2, -1], voters: [], stale-reads: 0}, \
                 {name: jobs, protocol: raft, together: 1, commit: off, conflict: siblings, \
                 leaders: [2], voters: [2, 1, 0], stale-reads: 0}], round-trip-micros: [-1, 0, 11000], \
-                write-limits: {request-bytes: 1, arguments: 2, change-bytes: 3, passive-bytes: 4}, pipelined-restore: 1}\
+                write-limits: {request-bytes: 1, arguments: 2, change-bytes: 3, passive-bytes: 4}, pipelined-restore: 1, \
+                wall-millis: 5}\
                 """, new ReplyReader(new ByteArrayInputStream(encoded)).read().replace("\"", ""));
     }
 }
