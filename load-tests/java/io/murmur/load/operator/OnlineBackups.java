@@ -127,7 +127,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
                 throw new IOException("the restore has " + faults.size() + " errors, such as "
                         + faults.stream().limit(5).toList());
             }
-            cluster.say("the samples have their fields, expiry times and fences");
+            cluster.say("the samples have their fields, expiry times, fences and replies");
         });
         writers.use(Kind.all());
         return isBackupKilled && isRestoreKilled[0];

@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Sample hashes with known fields, expiry times and fences, and leaderless lists. They are used to check a restore.
+/// Sample hashes with known fields, expiry times and fences, leaderless lists, and replies of `KV.ONCE`. They are used
+/// to check a restore.
 ///
 /// @param run a number that distinguishes these keys from those of earlier steps
 /// @param version a number that is part of every value, expiry time and token
@@ -61,12 +62,19 @@ record Samples(List<Kind> kinds, int run, int version) {
             if (kind.hasLog()) {
                 // This key has only a fence.
                 caller.call("KV.FENCE", Long.toString(token(KEYS)), "EXISTS", key(kind, KEYS));
+                incrementOnce(caller, kind);
             } else {
                 // The trim removes the elements of earlier versions and attempts.
                 caller.call("LPUSH", key(kind, KEYS), "b", value(0, 0), "a");
                 caller.call("LTRIM", key(kind, KEYS), "0", "2");
             }
         }
+    }
+
+    /// Returns whether the increment has been applied once, however often it was sent.
+    private boolean incrementOnce(Caller caller, Kind kind) throws IOException {
+        String counter = key(kind, KEYS + version);
+        return "1".equals(caller.call("KV.ONCE", counter, "INCR", counter));
     }
 
     private void write(Caller caller, Kind kind, int number) throws IOException {
@@ -97,7 +105,7 @@ record Samples(List<Kind> kinds, int run, int version) {
 
     void delete(Caller caller) throws IOException {
         for (Kind kind : kinds) {
-            for (int number = 0; number <= KEYS; number++) {
+            for (int number = 0; number <= KEYS + version; number++) {
                 caller.call("DEL", key(kind, number));
                 if (kind.hasLog()) {
                     caller.call("KV.UNFENCE", key(kind, number));
@@ -116,6 +124,9 @@ record Samples(List<Kind> kinds, int run, int version) {
             if (!kind.hasLog()
                     && !("a\n" + value(0, 0) + "\nb").equals(caller.call("LRANGE", key(kind, KEYS), "0", "-1"))) {
                 faults.add("the elements of " + key(kind, KEYS));
+            }
+            if (kind.hasLog() && !incrementOnce(caller, kind)) {
+                faults.add("a retry on " + key(kind, KEYS + version));
             }
             for (int number = 0; number <= KEYS && kind.hasLog(); number++) {
                 String key = key(kind, number);
