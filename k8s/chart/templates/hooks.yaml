@@ -4,6 +4,7 @@ cluster, and lets surplus nodes leave. Afterwards, "apply" waits for the pods, a
 
 Helm renders nothing for a rollback, but runs the hooks that it stored with the old revision. Those must therefore not
 depend on what exists now. They are also the only checks of a rollback, so hooks.enabled=false keeps them.
+The old values do not know what was added since, so these jobs keep the namespaces and protections that they omit.
 */ -}}
 {{- $name := include "murmur.name" . -}}
 {{- $existing := include "murmur.existing" . | fromJson -}}
@@ -89,6 +90,9 @@ spec:
             {{- end }}
             {{- if or .isRollback $.Values.keepUnlistedNamespaces }}
             - --keep-unlisted
+            {{- end }}
+            {{- if .isRollback }}
+            - --keep-protections
             {{- end }}
             {{- if $.Values.zones.enabled }}
             - --zones-from-kubernetes

@@ -791,6 +791,8 @@ public enum Safeguard {
     FEED_HAS_TRANSACTION_TIME,
     /// The complete time of a feed stays before every open transaction. Protects: no earlier entry follows.
     TRANSACTIONS_HOLD_COMPLETE_TIME,
+    /// A suspended feed is recorded for its retention time. Protects: it returns with its entries, and without a gap.
+    KEEP_SUSPENDED_FEED,
     /// A write that overwrites a key first looks it up, if the key may have expired. Protects: a feed has every expiry.
     OVERWRITE_REPORTS_EXPIRY,
 

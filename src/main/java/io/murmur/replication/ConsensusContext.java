@@ -142,6 +142,11 @@ public record ConsensusContext(
             }
 
             @Override
+            public @Nullable FeedSettings suspendedFeed() {
+                return plan.get().suspendedFeedOf(group);
+            }
+
+            @Override
             public boolean isMonitored() {
                 return monitors.isActive();
             }

@@ -77,7 +77,7 @@ public final class GroupPlan {
             Namespace namespace = namespaces.all().get(namespaceIndex);
             UnaryOperator<List<NodeId>> leaderOrder = leaderOrders.apply(namespace);
             groupsByNamespace.add(groupsAt(namespaceIndex));
-            if (namespace.changes().isOn()) {
+            if (namespace.changes().isRecorded()) {
                 addFeeds(namespace, groupsByNamespace.getLast());
             }
             for (int home : homesOf(namespaceIndex)) {
@@ -129,9 +129,15 @@ public final class GroupPlan {
         }
     }
 
-    /// Returns the change feed of a group, or null if it has none.
+    /// Returns the change feed of a group, or null if it is off or suspended.
     public @Nullable FeedSettings feedOf(GroupId group) {
-        return feeds.get(group);
+        FeedSettings feed = feeds.get(group);
+        return feed == null || namespaceOf(group).changes().isSuspended() ? null : feed;
+    }
+
+    /// Returns the change feed of a group if it is suspended, and otherwise null.
+    public @Nullable FeedSettings suspendedFeedOf(GroupId group) {
+        return feedOf(group) == null ? feeds.get(group) : null;
     }
 
     private List<Integer> allHomes() {

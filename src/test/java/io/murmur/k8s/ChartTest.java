@@ -282,6 +282,9 @@ final class ChartTest {
                 .containsAll(
                         List.of("--before-rollout", "--keep-unlisted", "--nodes=murmur-0,murmur-1,murmur-2,murmur-3")));
         assertFalse(release.arguments(PREPARE).contains("--keep-unlisted"));
+        for (String id : release.ids("Job")) {
+            assertEquals(id.endsWith("-rollback"), release.arguments(id).contains("--keep-protections"), id);
+        }
     }
 
     @Test

@@ -274,6 +274,7 @@ class ActiveReplicationSimulationTest {
                     FEED_HAS_TRANSACTION_TIME,
                     OVERWRITE_REPORTS_EXPIRY,
                     TRANSACTIONS_HOLD_COMPLETE_TIME,
+                    KEEP_SUSPENDED_FEED,
                     REFUSE_LATE_PREPARE,
                     DECIDE_AT_HOME,
                     JOIN_FILES_OF_FOLLOWERS,

@@ -8,6 +8,7 @@ import io.murmur.config.BadSettings;
 import io.murmur.config.settings.ClusterRules;
 import io.murmur.config.settings.NodeAddress;
 import io.murmur.config.settings.NodeSettings;
+import io.murmur.config.settings.StatedSettings;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.KubernetesApi;
@@ -51,6 +52,12 @@ final class ApplyOptions {
     private boolean keepsUnlisted;
 
     @Option(
+            names = "--keep-protections",
+            description = "Keep each setting that the file omits, if its default would weaken a namespace. Also keep"
+                    + " more replicas than the file has. For a rollback to an older file.")
+    private boolean keepsProtections;
+
+    @Option(
             names = "--before-rollout",
             description = "Check all changes, but only let surplus nodes leave. For use before nodes are restarted,"
                     + " added or stopped.")
@@ -90,11 +97,13 @@ final class ApplyOptions {
         try {
             return new Goal(
                     replicas == null ? rules : ClusterRules.withReplicas(rules, replicas),
+                    StatedSettings.load(file, environment)::has,
                     terms.partitions(),
                     List.copyOf(nodes),
                     new TreeMap<>(zones),
                     !usesKubernetes,
                     keepsUnlisted,
+                    keepsProtections,
                     isBeforeRollout,
                     settings.links().regions());
         } catch (PlanRefused refused) {

@@ -1,6 +1,7 @@
 package io.murmur.cli.plan;
 
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.features.Feature;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.Sizes;
@@ -24,6 +25,12 @@ record ClusterFacts(
     /// Returns whether the node runs a release that can neither report all settings nor execute `apply`.
     boolean isEarlierRelease() {
         return plan.settings() == null;
+    }
+
+    /// Returns whether all members support a feature of level 20 or later.
+    boolean has(Feature feature) {
+        Integer level = plan.featureLevel();
+        return level != null && feature.isAvailableAt(level);
     }
 
     /// Returns the nodes of the plan, except those that were declared lost.

@@ -2,6 +2,8 @@ package io.murmur.cli.plan;
 
 import io.murmur.cluster.bootstrap.durable.SettingsText;
 import io.murmur.cluster.linked.LinkRules;
+import io.murmur.cluster.plan.PlanRefused;
+import io.murmur.config.BadSettings;
 import io.murmur.config.settings.ClusterRules;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.PlanDocument.Node;
@@ -22,6 +24,7 @@ final class Reconciler {
     private static final String LEAVING = "leaving";
 
     private final Goal goal;
+    private final List<String> keptSettings;
     private final ClusterFacts cluster;
     private final PlanDocument.@Nullable Progress running;
 
@@ -31,8 +34,9 @@ final class Reconciler {
     /// The members that have yet to start leaving.
     private final List<String> surplus;
 
-    private Reconciler(Goal goal, ClusterFacts cluster) {
-        this.goal = goal;
+    private Reconciler(Omissions.Resolved resolved, ClusterFacts cluster) {
+        this.goal = resolved.goal();
+        this.keptSettings = resolved.notes();
         this.cluster = cluster;
         this.running = cluster.plan().running();
         List<String> members = names(_ -> true);
@@ -42,7 +46,13 @@ final class Reconciler {
     }
 
     static Decision decide(Goal goal, ClusterFacts cluster) {
-        return new Reconciler(goal, cluster).decide();
+        Omissions.Resolved resolved;
+        try {
+            resolved = Omissions.resolve(goal, cluster);
+        } catch (PlanRefused | BadSettings invalid) {
+            return new Decision.Refuse(List.of(String.valueOf(invalid.getMessage())));
+        }
+        return new Reconciler(resolved, cluster).decide();
     }
 
     private Decision decide() {
@@ -74,7 +84,9 @@ final class Reconciler {
                 steps,
                 afterRollout,
                 rules.mustBeEmpty,
-                Stream.concat(rules.notes.stream(), linkNotes()).toList()));
+                Stream.of(keptSettings.stream(), rules.notes.stream(), linkNotes())
+                        .flatMap(notes -> notes)
+                        .toList()));
     }
 
     private Stream<Step> linkSteps() {

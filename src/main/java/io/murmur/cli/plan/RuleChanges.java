@@ -155,7 +155,10 @@ final class RuleChanges {
 
     private void add(String change, List<String> previous, Rules next) throws BadSettings {
         // An earlier step may have raised a quorum that this one lowers again, so each is compared with the cluster.
-        List<String> warnings = Weakenings.between(ClusterRules.read(cluster.rules()), ClusterRules.read(next));
+        List<String> warnings = new ArrayList<>(Weakenings.between(cluster.rules(), next).stream()
+                .map(Weakenings.Weakening::sentence)
+                .distinct()
+                .toList());
         steps.forEach(earlier -> warnings.removeAll(earlier.warnings()));
         steps.add(new Step(List.of(change), previous, !rules.isEqualApartFromLimitsAndLeaders(next), warnings));
         rules = next;
@@ -269,7 +272,7 @@ final class RuleChanges {
         return differences;
     }
 
-    private static List<String> pairs(Map<String, String> values) {
+    static List<String> pairs(Map<String, String> values) {
         return values.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .toList();

@@ -159,6 +159,9 @@ public enum Feature {
     /// A Raft group can have a change feed, and prepared transactions can hold its entries.
     CHANGE_FEEDS(19),
 
+    /// The setting `changes` can suspend a feed, and a Raft group stores since when it is suspended.
+    SUSPENDED_FEEDS(20),
+
     /// Linked clusters tell each other which evictable keys their clients read.
     LINKED_READS(20),
 

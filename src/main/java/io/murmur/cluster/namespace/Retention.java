@@ -4,7 +4,11 @@ package io.murmur.cluster.namespace;
 ///
 /// @param millis the setting `changes`, or 0 if the namespace has no feed
 /// @param bytesMax the setting `changes-max`, for all streams together
-public record Retention(long millis, long bytesMax) {
+/// @param isSuspended whether the feed is off for its readers, but is still recorded until `millis` have passed
+public record Retention(long millis, long bytesMax, boolean isSuspended) {
+
+    /// Precedes the duration in the setting `changes` of a suspended feed.
+    public static final String SUSPENDED_PREFIX = "suspended-";
 
     public static final Retention OFF = new Retention(0, 1L << 30);
 
@@ -12,16 +16,30 @@ public record Retention(long millis, long bytesMax) {
     private static final long MINUTE = 60 * SECOND;
     private static final long HOUR = 60 * MINUTE;
 
+    public Retention(long millis, long bytesMax) {
+        this(millis, bytesMax, false);
+    }
+
+    /// Returns whether clients can read the feed.
     public boolean isOn() {
+        return isRecorded() && !isSuspended;
+    }
+
+    /// Returns whether the feed is on or suspended.
+    public boolean isRecorded() {
         return millis > 0;
     }
 
-    /// Returns whether this retention can drop entries that `other` keeps.
-    public boolean keepsLessThan(Retention other) {
-        return millis < other.millis || bytesMax < other.bytesMax;
+    public Retention suspended() {
+        return new Retention(millis, bytesMax, true);
     }
 
-    /// Returns the value of the setting `changes` in its largest whole unit, such as `24h`.
+    /// Returns the value of the setting `changes` for a feed that is on or suspended.
+    public String settingWord() {
+        return (isSuspended ? SUSPENDED_PREFIX : "") + durationWord();
+    }
+
+    /// Returns the retention time in its largest whole unit, such as `24h`.
     public String durationWord() {
         if (millis % HOUR == 0) {
             return millis / HOUR + "h";

@@ -362,6 +362,8 @@ public final class ClusterRules {
                 throw unsupported("the setting " + ConditionsSetting.KEY);
             } else if (FeedSetting.isSet(namespace) && !features.has(Feature.CHANGE_FEEDS)) {
                 throw unsupported("change feeds");
+            } else if (FeedSetting.isSuspended(namespace) && !features.has(Feature.SUSPENDED_FEEDS)) {
+                throw unsupported("suspended change feeds");
             }
         }
         List<Map<String, String>> databases = databaseValuesOf(rules);

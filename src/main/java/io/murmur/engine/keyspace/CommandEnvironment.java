@@ -204,8 +204,13 @@ public interface CommandEnvironment {
         return 0;
     }
 
-    /// Returns the settings of the change feed, or null if the namespace has none.
+    /// Returns the settings of the change feed, or null if it is off or suspended.
     default @Nullable FeedSettings feed() {
+        return null;
+    }
+
+    /// Returns the settings of the change feed if it is suspended, and otherwise null.
+    default @Nullable FeedSettings suspendedFeed() {
         return null;
     }
 

@@ -60,11 +60,14 @@ public final class HiddenKeys {
     /// The stream of a change feed that was switched off. It has no entries, but keeps the consumer groups.
     public static final Key STOPPED_FEED = numberedKey(FEEDS, 2);
 
-    /// The stream of a Raft group's change feed. It exists only while the feed is on.
+    /// The stream of a Raft group's change feed. It exists only while the feed is on or suspended.
     public static final Key FEED = numberedKey(FEEDS, 0);
 
     /// An empty row that exists while the change feed has a recent change that is large for its size limit.
     public static final Key LARGE_CHANGE = numberedKey(FEEDS, 1);
+
+    /// The row that stores the group's time at which its change feed was suspended, in the format of [#LAST_TOKEN].
+    public static final Key FEED_SUSPENSION = numberedKey(FEEDS, 3);
 
     private HiddenKeys() {}
 

@@ -91,7 +91,8 @@ final class PlanReport {
                                 LinkPlans.notesOf(formed, preview))
                         .flatMap(List::stream)
                         .toList(),
-                formed.rules().settings());
+                formed.rules().settings(),
+                host.features().level());
     }
 
     private List<String> pauseWarnings() {

@@ -57,7 +57,8 @@ final class ApplyRunTest {
                 succeeded ? "It is done." : "It was aborted.",
                 succeeded,
                 List.of(),
-                "default{write-owners=1,read-owners=1,conflict=siblings,durability=fsync,sloppy=" + sloppy + "}");
+                "default{write-owners=1,read-owners=1,conflict=siblings,durability=fsync,sloppy=" + sloppy + "}",
+                null);
     }
 
     @BeforeEach

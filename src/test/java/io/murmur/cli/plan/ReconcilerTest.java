@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the decisions of `murmur plan apply`. Unless a test changes them, the cluster and the goal are the nodes a to
-/// d with default settings.
+/// d with default settings. Every setting counts as stated; [OmissionsTest] has files that omit some.
 final class ReconcilerTest {
 
     private static final Rules DEFAULTS = rulesOf("");
@@ -93,9 +93,20 @@ final class ReconcilerTest {
                 "",
                 false,
                 List.of(),
-                isEarlierRelease ? null : current.settings());
+                isEarlierRelease ? null : current.settings(),
+                null);
         return Reconciler.decide(
-                new Goal(wanted, partitions, nodes, zones, hasAllZones, keepsUnlisted, isBeforeRollout, Map.of()),
+                new Goal(
+                        wanted,
+                        (_, _) -> true,
+                        partitions,
+                        nodes,
+                        zones,
+                        hasAllZones,
+                        keepsUnlisted,
+                        false,
+                        isBeforeRollout,
+                        Map.of()),
                 new ClusterFacts(plan, current, 256, hasDatabases, sizes, List.of()));
     }
 
@@ -117,7 +128,7 @@ final class ReconcilerTest {
         namespaces.default { size-max = 1GiB, when-full = evict } | namespaces.default { size-max = 1GiB, when-full = refuse } |
         namespaces.default.when-full = refuse, databases.1 { size-max = 1GiB, when-full = evict } | databases.1 { size-max = 1GiB, when-full = evict } | will evict keys that it keeps now
         '' | databases.1 { size-max = 1GiB, when-full = evict } | will evict keys that it keeps now
-        namespaces.default { protocol = raft, changes = 24h } | namespaces.default.protocol = raft | will delete its change feed
+        namespaces.default { protocol = raft, changes = 24h } | namespaces.default { protocol = raft, changes = off } | will delete its change feed
         namespaces.default { protocol = raft, changes = 24h } | namespaces.default { protocol = raft, changes = 1h } | will keep less of its change feed
         namespaces.default { protocol = raft, changes = 1h } | namespaces.default { protocol = raft, changes = 1h, changes-max = 1MiB } | will keep less of its change feed
         namespaces.default.protocol = raft | namespaces.default { protocol = raft, changes = 1h, changes-max = 1MiB } |

@@ -10,6 +10,7 @@ import io.murmur.engine.feed.FeedStatus;
 import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.stream.FeedStream;
+import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
@@ -32,6 +33,7 @@ final class ChangeFeedTest {
     private static final FeedSettings ON = new FeedSettings("default", "__changes__", 3_600_000, 1 << 30, 1 << 30);
     private static final FeedSettings SPREAD = new FeedSettings("default", "__changes__", 3_600_000, 64 << 10, 1 << 20);
     private static final FeedSettings SMALL = new FeedSettings("default", "__changes__", 3_600_000, 64 << 10, 64 << 10);
+    private static final FeedSettings MINUTE = new FeedSettings("default", "__changes__", 60_000, 1 << 30, 1 << 30);
     private static final String VALUE = "v".repeat(10_000);
 
     private List<TestGroup> all = List.of();
@@ -43,8 +45,24 @@ final class ChangeFeedTest {
     }
 
     private void setFeed(@Nullable FeedSettings settings) {
-        all.forEach(replica -> replica.feed = settings);
+        setFeeds(settings, null);
+    }
+
+    private void setFeeds(@Nullable FeedSettings on, @Nullable FeedSettings suspended) {
+        for (TestGroup replica : all) {
+            replica.feed = on;
+            replica.suspendedFeed = suspended;
+        }
         passSeconds(1);
+    }
+
+    private void changeLeader() {
+        all = List.of(all.get(1), all.get(2), all.getFirst());
+        all.getFirst().lead(all.get(1), all.get(2));
+    }
+
+    private boolean hasRow(Key row) {
+        return all.getFirst().allRows().containsKey(row);
     }
 
     private void passSeconds(int seconds) {
@@ -158,8 +176,7 @@ final class ChangeFeedTest {
 
         run("SET", "before", "1");
         run(large.toArray(String[]::new));
-        all = List.of(all.get(1), all.get(2), all.getFirst());
-        all.getFirst().lead(all.get(1), all.get(2));
+        changeLeader();
         rewriteKey(10);
         passSeconds(55);
         assertEquals(1 + large.size() / 2 + 10, entriesAfter(position).size());
@@ -221,5 +238,61 @@ final class ChangeFeedTest {
         assertFalse(all.getFirst().allRows().keySet().stream().anyMatch(HiddenKeys::isPage));
         setFeed(ON);
         assertEquals(List.of("TRIMMED"), entriesAfter(position));
+    }
+
+    @Test
+    void returnsFromEachSuspensionWithoutAGap() {
+        start(Safeguards.ALL);
+        for (int round = 0; round < 2; round++) {
+            String position = position();
+            run("SET", "key", "before");
+            setFeeds(null, MINUTE);
+            passSeconds(25);
+            changeLeader();
+            passSeconds(25);
+            run("DEL", "key");
+            setFeed(MINUTE);
+            assertEquals(List.of("write SET", "write DEL"), entriesAfter(position));
+            assertFalse(hasRow(HiddenKeys.FEED_SUSPENSION));
+        }
+    }
+
+    @Test
+    void isDeletedOnceItHasBeenSuspendedForItsRetentionTimeUnderAnyLeaders() {
+        start(Safeguards.ALL);
+        run("XGROUP", "CREATE", ON.stream(), "billing", "$");
+        setFeeds(null, MINUTE);
+        passSeconds(40);
+        changeLeader();
+        run("SET", "key", "value");
+        passSeconds(19);
+        assertTrue(hasRow(HiddenKeys.FEED));
+
+        passSeconds(3);
+        assertFalse(hasRow(HiddenKeys.FEED));
+        assertFalse(hasRow(HiddenKeys.FEED_SUSPENSION));
+        run("SET", "key", "unrecorded");
+        passSeconds(2);
+        assertFalse(hasRow(HiddenKeys.FEED));
+
+        setFeed(MINUTE);
+        Reply read = run("XREADGROUP", "GROUP", "billing", "worker", "STREAMS", ON.stream(), ">");
+        assertEquals("TRIMMED", ((Reply.Failure) read).code());
+    }
+
+    @Test
+    void keepsItsSizeLimitWhileSuspendedAndCanBeDeletedAtOnce() {
+        start(Safeguards.ALL);
+        setFeeds(null, SMALL);
+        rewriteKey(100);
+        passSeconds(15);
+        long pages = all.getFirst().allRows().keySet().stream()
+                .filter(HiddenKeys::isPage)
+                .count();
+        assertTrue(pages > 0 && pages < 10, pages + " pages");
+
+        setFeed(null);
+        assertFalse(hasRow(HiddenKeys.FEED));
+        assertFalse(hasRow(HiddenKeys.FEED_SUSPENSION));
     }
 }

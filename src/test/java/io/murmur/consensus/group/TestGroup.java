@@ -85,6 +85,9 @@ public final class TestGroup implements GroupStep {
     @Nullable
     FeedSettings feed;
 
+    @Nullable
+    FeedSettings suspendedFeed;
+
     private final Replicas firstReplicas;
     private final Safeguards safeguards;
     private int unsynced;
@@ -146,6 +149,11 @@ public final class TestGroup implements GroupStep {
         @Override
         public @Nullable FeedSettings feed() {
             return feed;
+        }
+
+        @Override
+        public @Nullable FeedSettings suspendedFeed() {
+            return suspendedFeed;
         }
 
         @Override

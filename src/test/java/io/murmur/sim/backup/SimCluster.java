@@ -85,6 +85,10 @@ final class SimCluster implements FeedSource {
             return millis;
         }
 
+        private boolean showsFeed() {
+            return first != null && !suspended.contains(namespace);
+        }
+
         private String stream() {
             return FeedNames.streamOf(namespace, number);
         }
@@ -152,6 +156,10 @@ final class SimCluster implements FeedSource {
     private final LongSupplier clock;
     private final SortedMap<String, List<Group>> namespaces = new TreeMap<>();
     private final List<Change> changes = new ArrayList<>();
+
+    /// The namespaces whose feeds are recorded, but are off for readers and backups.
+    private final Set<String> suspended = new TreeSet<>();
+
     private int planCount;
     private int flushCount;
 
@@ -193,7 +201,7 @@ final class SimCluster implements FeedSource {
 
     FollowedCluster.Namespaces namespaces() {
         SortedSet<String> withFeeds = new TreeSet<>(namespaces.keySet());
-        withFeeds.removeIf(name -> groupsOf(name).getFirst().first == null);
+        withFeeds.removeIf(name -> !groupsOf(name).getFirst().showsFeed());
         return new FollowedCluster.Namespaces(id, new TreeSet<>(namespaces.keySet()), withFeeds, Set.of());
     }
 
@@ -215,15 +223,29 @@ final class SimCluster implements FeedSource {
         if (namespaces.containsKey(namespace)) {
             groupsOf(namespace).forEach(group -> group.deleteAll(Cause.WRITE));
             namespaces.remove(namespace);
+            suspended.remove(namespace);
         } else {
             create(namespace);
             switchFeed(namespace);
         }
     }
 
+    /// Suspends a feed that is on, or switches a suspended one on again.
+    void suspendOrResume(String namespace) {
+        planCount++;
+        if (!suspended.remove(namespace) && groupsOf(namespace).stream().anyMatch(Group::showsFeed)) {
+            suspended.add(namespace);
+        }
+    }
+
+    Set<String> suspended() {
+        return suspended;
+    }
+
     void switchFeed(String namespace) {
         commitAll();
         planCount++;
+        suspended.remove(namespace);
         for (Group group : groupsOf(namespace)) {
             group.first = group.first == null ? new EntryPosition(group.now() + 1, 0) : null;
             group.millis++;
@@ -309,7 +331,7 @@ final class SimCluster implements FeedSource {
                 part.add(key);
             }
             part.finish();
-            if (group.first != null) {
+            if (group.showsFeed()) {
                 List<String> included = group.prepared == null ? List.of() : List.of(group.prepared.transaction);
                 positions.add(new FeedPosition(
                         group.namespace, group.stream(), group.last().toString(), group.now(), included));
@@ -321,7 +343,7 @@ final class SimCluster implements FeedSource {
     @Override
     public List<FeedStatus> streamsOf(String namespace) {
         return groupsOf(namespace).stream()
-                .filter(group -> group.first != null)
+                .filter(Group::showsFeed)
                 .map(group -> new FeedStatus(
                         group.stream(),
                         String.valueOf(group.first),
@@ -337,8 +359,9 @@ final class SimCluster implements FeedSource {
         BytesWriter out = new BytesWriter(0);
         namespaces.values().stream()
                 .flatMap(List::stream)
-                .filter(group ->
-                        group.stream().equals(stream) && (after.equals(group.first) || group.feed.containsKey(after)))
+                .filter(group -> group.showsFeed()
+                        && group.stream().equals(stream)
+                        && (after.equals(group.first) || group.feed.containsKey(after)))
                 .flatMap(group -> group.feed.tailMap(after, false).entrySet().stream())
                 .limit(1 + random.nextInt(8))
                 .forEach(entry -> PackedEntries.write(

@@ -94,7 +94,7 @@ final class TargetSimulation {
 
     private void step() throws Exception {
         world.skip(10);
-        switch (random.nextInt(24)) {
+        switch (random.nextInt(26)) {
             case 0, 1, 2 -> followOnce();
             case 3, 4 -> startFollower();
             case 5 -> killFollower();
@@ -108,6 +108,7 @@ final class TargetSimulation {
                 log("clients write, and no follower runs");
                 world.pass(random.nextInt(20_000), true);
             }
+            case 19, 20 -> suspendOrResume();
             default -> runFollowers();
         }
         world.skip(10);
@@ -261,6 +262,15 @@ final class TargetSimulation {
             world.cluster().switchFeed(namespace);
         }
         log("plan: " + world.cluster().namespaces());
+    }
+
+    private void suspendOrResume() {
+        List<String> suspended = List.copyOf(world.cluster().suspended());
+        world.cluster().suspendOrResume(anyOf(suspended.isEmpty() ? SimCluster.NAMES : suspended));
+        log("suspended feeds: " + world.cluster().suspended());
+        if (!suspended.isEmpty()) {
+            restores.count("resumed feeds");
+        }
     }
 
     private void replaceCluster() {

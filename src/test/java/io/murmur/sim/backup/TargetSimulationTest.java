@@ -34,6 +34,7 @@ final class TargetSimulationTest {
             "latest moments",
             "choices of a cluster",
             "undone flushes",
+            "resumed feeds",
             "prunes",
             "intact targets",
             "damaged targets");

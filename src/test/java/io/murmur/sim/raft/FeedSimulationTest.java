@@ -28,6 +28,18 @@ final class FeedSimulationTest {
         RaftSeeds.WITH_FEED_READERS.check();
     }
 
+    @Test
+    void suspendedFeedsMissNoChange() {
+        RaftSeeds.WITH_SUSPENDED_FEEDS.check();
+    }
+
+    @Full
+    @Test
+    void detectsThatASuspendedFeedIsDeleted() {
+        var result = ShardSimulation.runWithSuspendedFeeds(0, Safeguards.without(Safeguard.KEEP_SUSPENDED_FEED));
+        assertTrue(result.violations().toString().contains("is gone"), result::toString);
+    }
+
     @Full
     @ParameterizedTest
     @CsvSource({"APPEND_BEFORE_FEED_IS_READ, 0", "FEED_HAS_TRANSACTION_TIME, 0", "TRANSACTIONS_HOLD_COMPLETE_TIME, 0"})

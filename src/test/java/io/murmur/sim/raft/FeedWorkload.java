@@ -45,6 +45,8 @@ import java.util.stream.Stream;
 /// - Replaying a feed gives the group's rows, and at the position of a backup, the strings of that backup.
 /// - No entry follows a complete time that is not later than it.
 /// - Its own accounts and those of [CommitStrings] balance at every millisecond.
+///
+/// It can also suspend the feeds and switch them on again. Each node learns of that at its own time.
 final class FeedWorkload {
 
     static final String KEYS = "keys compared with their replay";
@@ -52,11 +54,15 @@ final class FeedWorkload {
     static final String STATUSES = "complete times";
     static final String MOMENTS = "moments with balanced accounts";
 
+    static final String SUSPENSIONS = "suspensions of a feed during faults";
     static final FeedSettings SETTINGS =
             new FeedSettings("default", "__changes__", Long.MAX_VALUE / 2, Long.MAX_VALUE / 2, Long.MAX_VALUE / 2);
 
     /// The period of the other workloads, so that a backup often shares its batch with their writes.
     private static final long PERIOD_NANOS = 60 * World.MILLI;
+
+    /// Longer than a leader keeps a feed that is off.
+    private static final long LAST_SUSPENSION_NANOS = 11_000 * World.MILLI;
 
     private static final Engine ENGINE = new Engine(Integer.MAX_VALUE);
 
@@ -70,9 +76,12 @@ final class FeedWorkload {
     private final SplittableRandom random;
     private final List<Backup> backups = new ArrayList<>();
     private final List<Status> statuses = new ArrayList<>();
+    private final boolean suspends;
+    private final List<ShardNode> suspendedNodes = new ArrayList<>();
     private int cuts;
 
-    FeedWorkload(ShardSimulation simulation, CommitProtocol commit) {
+    FeedWorkload(ShardSimulation simulation, CommitProtocol commit, boolean suspends) {
+        this.suspends = suspends;
         this.transfers = commit != CommitProtocol.OFF;
         this.simulation = simulation;
         this.calls = new CommitCalls(simulation, commit);
@@ -92,6 +101,30 @@ final class FeedWorkload {
             if (transfers) {
                 simulation.world.after(nanos + random.nextLong(PERIOD_NANOS), this::transfer);
             }
+            if (suspends && random.nextInt(3) == 0) {
+                simulation.world.after(nanos, this::switchAtOneNode);
+            }
+        }
+    }
+
+    /// A feed that has not started would not start while it is suspended, so all must have reported a status.
+    private void switchAtOneNode() {
+        ShardNode node = simulation.nodes.get(random.nextInt(simulation.nodes.size()));
+        boolean haveStarted = statuses.stream().map(Status::group).toList().containsAll(simulation.groups);
+        if (!suspendedNodes.remove(node) && haveStarted) {
+            suspendedNodes.add(node);
+            simulation.verdicts.add(SUSPENSIONS, 1);
+        }
+    }
+
+    boolean isSuspendedAt(ShardNode node) {
+        return suspendedNodes.contains(node);
+    }
+
+    void finish() {
+        if (suspends) {
+            suspendedNodes.addAll(simulation.nodes);
+            simulation.world.runUntil(simulation.world.nanos() + LAST_SUSPENSION_NANOS);
         }
     }
 
@@ -151,15 +184,18 @@ final class FeedWorkload {
         List<FeedEntry> all = new ArrayList<>();
         for (GroupId group : simulation.groups) {
             // The replicas are equal by now, and a node that has left has fewer rows or older ones.
-            Map<Key, Item> rows = simulation.nodes.stream()
+            var newest = simulation.nodes.stream()
                     .filter(node -> node.process() > 0)
                     .map(node -> node.rowsOf(group))
                     .filter(stored -> stored.containsKey(HiddenKeys.FEED))
                     .max(Comparator.comparingLong(stored ->
                             Objects.requireNonNull(stored.get(HiddenKeys.FEED)).index()))
-                    .orElseThrow()
-                    .entrySet()
-                    .stream()
+                    .orElse(null);
+            if (newest == null) {
+                simulation.violations.add("the feed of " + group + " is gone");
+                return;
+            }
+            Map<Key, Item> rows = newest.entrySet().stream()
                     .collect(Collectors.toMap(
                             Map.Entry::getKey, row -> row.getValue().item(), (one, _) -> one, TreeMap::new));
             all.addAll(replay(group, rows));

@@ -191,6 +191,12 @@ public record RaftSeeds(
                     FeedWorkload.MOMENTS,
                     300L));
 
+    static final RaftSeeds WITH_SUSPENDED_FEEDS = new RaftSeeds(
+            Seeds.of(2, 30),
+            seed -> ShardSimulation.runWithSuspendedFeeds(seed, Safeguards.ALL),
+            50,
+            Map.of(FeedWorkload.KEYS, 10L, FeedWorkload.SUSPENSIONS, 5L));
+
     static final RaftSeeds WITH_FEED_READERS = new RaftSeeds(
             Seeds.of(3, 30),
             seed -> ShardSimulation.runWithFeedReaders(seed, Safeguards.ALL),

@@ -388,7 +388,14 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
                 if (simulation.feedReaders != null) {
                     return FeedReaderWorkload.SETTINGS;
                 }
-                return simulation.feeds == null ? null : FeedWorkload.SETTINGS;
+                return simulation.feeds == null || suspendedFeed() != null ? null : FeedWorkload.SETTINGS;
+            }
+
+            @Override
+            public @Nullable FeedSettings suspendedFeed() {
+                return simulation.feeds != null && simulation.feeds.isSuspendedAt(ShardNode.this)
+                        ? FeedWorkload.SETTINGS
+                        : null;
             }
 
             @Override

@@ -234,13 +234,22 @@ final class ShardSimulation {
 
     /// Runs transactions across groups, or else a cache, with change feeds.
     static RaftResult runWithFeeds(long seed, Safeguards safeguards) {
+        return withFeeds(seed, safeguards, false).run("FeedSimulationTest");
+    }
+
+    /// The same, while the feeds are suspended and switched on again.
+    static RaftResult runWithSuspendedFeeds(long seed, Safeguards safeguards) {
+        return withFeeds(seed, safeguards, true).run("FeedSimulationTest#suspendedFeedsMissNoChange");
+    }
+
+    private static ShardSimulation withFeeds(long seed, Safeguards safeguards, boolean suspends) {
         CommitProtocol commit = seed % 2 == 0 ? CommitProtocol.TWO_PHASE : CommitProtocol.THREE_PHASE;
         boolean evicts = seed % 5 == 4;
         ShardSimulation simulation = new ShardSimulation(seed, safeguards, evicts ? null : commit, false);
         simulation.cache = evicts ? new EvictionWorkload(simulation) : null;
         simulation.hasPatches = evicts && seed % 2 == 0;
-        simulation.feeds = new FeedWorkload(simulation, evicts ? CommitProtocol.OFF : commit);
-        return simulation.run("FeedSimulationTest");
+        simulation.feeds = new FeedWorkload(simulation, evicts ? CommitProtocol.OFF : commit, suspends);
+        return simulation;
     }
 
     /// Runs readers of change feeds that are trimmed soon.
@@ -391,6 +400,9 @@ final class ShardSimulation {
                 functions.finish();
                 world.runUntil(world.nanos() + QUIET_NANOS);
                 functions.judge();
+            }
+            if (feeds != null) {
+                feeds.finish();
             }
             if (cache != null) {
                 // Leaders end the open transactions, and then evict their keys.

@@ -11,6 +11,7 @@ import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Cause;
 import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.stream.Effect;
 import io.murmur.engine.stream.FeedEntry;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Effects are recorded whenever the feed's row exists, whatever this node knows of the settings. A feed therefore has
 /// no gaps. If one cannot be avoided, a new feed begins, and the positions of all readers fail.
+///
+/// A suspended feed has no readers, but is extended and trimmed like one that is on. It is deleted when it has been
+/// suspended for its retention time. A row holds the start of that time, so that every leader counts from there.
 final class ChangeFeed {
 
     /// How long the setting must be off before the feed is deleted. A new leader may have outdated settings.
@@ -64,6 +68,9 @@ final class ChangeFeed {
     private @Nullable Now offSince;
     private @Nullable Now checked;
 
+    /// The value of the row [HiddenKeys#FEED_SUSPENSION], or 0 if there is no such row.
+    private long suspendedMillis;
+
     /// The time of the oldest entry. It is 0 if it is not known.
     private long oldestMillis;
 
@@ -76,6 +83,7 @@ final class ChangeFeed {
         this.settings = settings;
         newest.setHasFeed(newest.itemOf(HiddenKeys.FEED) != null);
         this.hasGap = isLossAccepted && newest.hasFeed();
+        this.suspendedMillis = Pages.decodeCounter(newest.itemOf(HiddenKeys.FEED_SUSPENSION));
     }
 
     /// Takes the effects of a workspace whose changes join the open batch.
@@ -127,15 +135,27 @@ final class ChangeFeed {
         return !pending.isEmpty() || hasGap;
     }
 
-    /// Returns whether the feed must be started, trimmed or deleted, although nothing has changed.
+    /// Returns whether the feed must be started, suspended, trimmed or deleted, although nothing has changed.
     boolean needsUpkeep(GroupStep step) {
         FeedSettings wanted = settings.environment().feed();
         if (wanted == null && newest.hasFeed()) {
             offSince = Objects.requireNonNullElse(offSince, step.now());
-            return isDeletionDue(step);
+            FeedSettings suspended = suspendedFeed();
+            return isDeletionDue(step)
+                    || (suspended != null
+                            && isCheckDue(step)
+                            && (suspendedMillis == 0 || isOldestDue(suspended, step)));
         }
         offSince = null;
-        return wanted != null && isCheckDue(step) && (!newest.hasFeed() || isOldestDue(wanted, step));
+        return wanted != null
+                && isCheckDue(step)
+                && (!newest.hasFeed() || suspendedMillis > 0 || isOldestDue(wanted, step));
+    }
+
+    private @Nullable FeedSettings suspendedFeed() {
+        return settings.safeguards().has(Safeguard.KEEP_SUSPENDED_FEED)
+                ? settings.environment().suspendedFeed()
+                : null;
     }
 
     private boolean isOldestDue(FeedSettings wanted, GroupStep step) {
@@ -148,23 +168,38 @@ final class ChangeFeed {
     }
 
     private boolean isDeletionDue(GroupStep step) {
-        return offSince != null && step.now().hasReached(offSince.nanosAfterMillis(DELETE_AFTER_MILLIS));
+        if (offSince == null || !step.now().hasReached(offSince.nanosAfterMillis(DELETE_AFTER_MILLIS))) {
+            return false;
+        }
+        FeedSettings suspended = suspendedFeed();
+        return suspended == null
+                || (suspendedMillis > 0 && newest.groupTime(step) - suspendedMillis > suspended.retentionMillis());
     }
 
-    /// Starts, extends, trims or deletes the feed. Returns the changes, which must join the open batch.
+    /// Starts, extends, suspends, trims or deletes the feed. Returns the changes, which must join the open batch.
     Workspace update(GroupStep step) {
         Workspace workspace = newest.openUnlimitedWorkspace(step);
         FeedSettings wanted = settings.environment().feed();
+        FeedSettings suspended = suspendedFeed();
         boolean isCheck = isCheckDue(step);
         checked = isCheck ? step.now() : checked;
         if (newest.hasFeed() && wanted == null && isDeletionDue(step)) {
             FeedStream.stop(workspace);
             newest.setHasFeed(false);
         } else if (newest.hasFeed() && !hasGap) {
-            extend(new FeedStream(workspace), wanted, isCheck, workspace.wallMillis());
+            extend(new FeedStream(workspace), wanted == null ? suspended : wanted, isCheck, workspace.wallMillis());
         } else if (newest.hasFeed() || (wanted != null && isNameFree(wanted))) {
             FeedStream.restart(workspace).save();
             newest.setHasFeed(true);
+        }
+        if (suspendedMillis == 0 && suspended != null && newest.hasFeed()) {
+            suspendedMillis = Math.max(1, workspace.wallMillis());
+            workspace.write(HiddenKeys.FEED_SUSPENSION, Pages.encodeCounter(suspendedMillis));
+            // Writing the stream wakes its blocked readers, which then learn that the feed is off.
+            new FeedStream(workspace).save();
+        } else if (suspendedMillis > 0 && (wanted != null || !newest.hasFeed())) {
+            suspendedMillis = 0;
+            workspace.delete(HiddenKeys.FEED_SUSPENSION);
         }
         workspace.endCommand();
         pending.clear();

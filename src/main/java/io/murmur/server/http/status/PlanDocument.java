@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param warnings messages about configuration files that should be changed. Older releases do not send this field.
 /// @param settings the namespaces and size limits in effect, in the text that the cluster stores. It is null if the
 ///     node runs an older release, which also lacks the action `apply`.
+/// @param featureLevel the feature level that all members have reached. Releases before 0.8 do not send it.
 public record PlanDocument(
         int format,
         String cluster,
@@ -31,7 +32,8 @@ public record PlanDocument(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
         List<String> warnings,
 
-        @Nullable String settings) {
+        @Nullable String settings,
+        @Nullable Integer featureLevel) {
 
     public PlanDocument {
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
