@@ -34,6 +34,15 @@ public final class FeedNames {
                 "the change feed is off; switch it on with murmur plan namespace " + namespace + " changes=24h");
     }
 
+    /// Returns the error for a reader of a suspended feed. It names the retention time, because a shorter one would
+    /// trim the feed.
+    public static CommandError suspendedError(String namespace, long retentionMillis) {
+        return new CommandError(
+                "NOFEED",
+                "the change feed is suspended, and stays only for its retention time; switch it on with murmur plan"
+                        + " namespace " + namespace + " changes=" + Math.ceilDiv(retentionMillis, 1_000) + "s");
+    }
+
     /// Returns the prefix of the namespace if a key has the form of such a name, and otherwise null. Every key of every
     /// command gets here, so most are ruled out by their last byte.
     public static @Nullable String prefixIn(byte[] key) {

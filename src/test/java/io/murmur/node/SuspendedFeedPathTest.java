@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SuspendedFeedPathTest {
 
     private static final String STREAM = "__changes__";
+    private static final String SUSPENDED = "(?s).*NOFEED.*suspended.*changes=3600s.*";
     private static final String FEED = "\nmurmur.namespaces.default.changes = 1h";
 
     @TempDir
@@ -75,11 +76,11 @@ final class SuspendedFeedPathTest {
                 apply(nodes, 1, older).assertIs(0, "will suspend its change feed");
                 String failure =
                         assertThrows(ExecutionException.class, blocked::get).toString();
-                assertTrue(failure.contains("NOFEED"), failure);
+                assertTrue(failure.matches(SUSPENDED), failure);
             }
             nodes.plan(1, "apply " + folder.resolve("applied.conf") + " --check")
                     .assertIs(0, "matches");
-            assertTrue(nodes.ask(1, "KV.CHANGES").contains("NOFEED"));
+            assertTrue(nodes.ask(1, "KV.CHANGES").matches(SUSPENDED));
             set(nodes, 1, "paid");
             backUp(nodes, 1, "create");
 

@@ -68,7 +68,10 @@ final class FeedAccess {
         }
         String namespace = workspace.environment().namespaceOf(key);
         if (FeedNames.prefixOf(namespace).equals(prefix) && !workspace.has(key) && (isRead || hadFeed(workspace))) {
-            throw FeedNames.offError(namespace);
+            FeedSettings suspended = workspace.environment().suspendedFeed();
+            throw suspended == null
+                    ? FeedNames.offError(namespace)
+                    : FeedNames.suspendedError(namespace, suspended.retentionMillis());
         }
     }
 

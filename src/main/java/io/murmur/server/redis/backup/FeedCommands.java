@@ -43,6 +43,8 @@ public record FeedCommands(
         } else if (namespace.protocol() != ReplicationProtocol.RAFT) {
             throw new CommandError(
                     "NOTSUPPORTED", "only raft has a change feed, and the namespace is " + namespace.describe());
+        } else if (namespace.changes().isSuspended()) {
+            throw FeedNames.suspendedError(name, namespace.changes().millis());
         } else if (!namespace.changes().isOn() || queries == null) {
             throw FeedNames.offError(name);
         }
