@@ -21,9 +21,11 @@ public record ExecutionQuorums(
     /// @param hasSession whether the local replica must first catch up with events that the client has seen
     public static ExecutionQuorums of(Key key, Target target, Level level, boolean hasSession, Targets targets) {
         int writeQuorum = level.writeQuorum();
+        // A request may ask for a greater W, but earlier writes have reached only the W of the namespace.
+        int holders = Math.min(writeQuorum, targets.namespaces().of(key).writeQuorum());
         int readQuorum = Math.max(
                 level.readQuorum(),
-                Math.min(writeQuorum, Quorums.intersecting(target.voters().size(), writeQuorum)));
+                Math.min(writeQuorum, Quorums.intersecting(target.voters().size(), holders)));
         boolean reads = (readQuorum > 1 || target.isLeaving() || hasSession)
                 && targets.safeguards().has(Safeguard.READ_BEFORE_EXECUTING);
         // With a sloppy quorum, a read may need more fallback nodes than a write.
