@@ -57,8 +57,10 @@ final class NearnessProbe {
         cluster.history().note(new Fact.Asked(node.id(), needed, askedMicros, replicaMicros));
     }
 
+    /// A node that still waits for its own `passive` writes reads with `ReadAfter`.
     private static boolean isRead(Message message) {
         return message instanceof ReplicaRequest.Read
+                || message instanceof ReplicaRequest.ReadAfter
                 || message instanceof RunRequest.Comparisons
                 || message instanceof PeerMessage.Forward;
     }
