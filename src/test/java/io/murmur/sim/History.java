@@ -400,6 +400,10 @@ public final class History {
         return withdrawals.contains(operation);
     }
 
+    boolean hasWithdrawals() {
+        return !withdrawals.isEmpty();
+    }
+
     public void violate(String sentence) {
         violations.add(sentence);
     }

@@ -109,6 +109,8 @@ final class ProgramClient {
                 log.addWithoutReply(callOf(operation, kind, true, batch.toString()), batch);
             } else if (outcome.equals(new Outcome.Failed(Failure.UNKNOWN))) {
                 log.addWithoutReply(callOf(operation, kind, false, batch + " -> UNKNOWN"), batch);
+            } else if (cluster.history().wasWithdrawn(id)) {
+                log.addWithoutReply(callOf(operation, Call.Kind.WITHDRAWN, false, batch + " -> " + outcome), batch);
             } else {
                 cluster.history().judged("calls.refused");
             }

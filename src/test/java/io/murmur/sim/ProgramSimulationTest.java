@@ -79,6 +79,11 @@ class ProgramSimulationTest {
     }
 
     @Test
+    void neverShowsRefusedWriteIfWritesReadFirst() {
+        LeaderlessSeeds.check(Seeds.of(6, 60), Simulation::runWithReadsBeforeWrites, Map.of("calls.PLAIN", 100L));
+    }
+
+    @Test
     void runsSeedTheSameWayTwice() {
         for (long seed = 1; seed <= Tier.choose(1, 7); seed++) {
             assertEquals(

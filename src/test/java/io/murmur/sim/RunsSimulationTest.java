@@ -28,13 +28,24 @@ class RunsSimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"LEAVE_RUN_ON_DIFFERENCE", "ADOPT_EVENT_OF_RUN", "ANSWER_AFTER_W", "ANSWER_AFTER_SYNC"})
+    @EnumSource(names = {"LEAVE_RUN_ON_DIFFERENCE", "ANSWER_AFTER_W", "ANSWER_AFTER_SYNC"})
     @Full
     void detectsDisabledSafeguard(Safeguard off) {
         assertTrue(LongStream.range(World.RUN_SEEDS, World.RUN_SEEDS + 200)
                 .anyMatch(seed -> !Simulation.run(seed, Safeguards.without(off))
                         .violations()
                         .isEmpty()));
+    }
+
+    /// Only one run in several hundred needs this safeguard.
+    @Test
+    @Full
+    void detectsEventOfRunThatIsNotAdopted() {
+        PinnedSeed.assertNeeds(
+                Safeguard.ADOPT_EVENT_OF_RUN,
+                315,
+                (tried, safeguards) ->
+                        Simulation.run(World.RUN_SEEDS + tried, safeguards).violations());
     }
 
     @Test

@@ -64,6 +64,7 @@ import io.murmur.sim.epochs.SimSteward;
 import io.murmur.sim.execution.Workload;
 import io.murmur.sim.trace.LatencyChecks;
 import io.murmur.transport.wire.message.Relayed;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -93,6 +94,9 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private final SimDisk disk = new SimDisk();
     private final SimPeers others;
     private final TreeMap<Long, Client> clients = new TreeMap<>();
+    /// What the process must do when its pause ends.
+    private final ArrayDeque<Runnable> deferred = new ArrayDeque<>();
+
     private final List<SimLane> lanes = new ArrayList<>();
     private final History.Witness witness;
     private final @Nullable SimSteward steward;
@@ -113,6 +117,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private boolean alive;
     private boolean lostData;
     private boolean isOldCopy;
+    private boolean readsBeforeWrite;
     private long pausedUntilNanos;
     private long tickets;
     private long syncDoneNanos;
@@ -147,6 +152,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         }
         alive = true;
         pausedUntilNanos = 0;
+        deferred.clear();
         cluster.conditions().away(index, false, cluster.world().nanos());
         others.begin();
         self = new Peer(self.node(), self.incarnation(), random.nextLong());
@@ -162,7 +168,8 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         var settings = new CoordinatorSettings(
                 cluster.options().replicationLimits(),
                 cluster.safeguards(),
-                new ConversionSettings(rowLimits.headElements(), conversionPauseMillis));
+                new ConversionSettings(rowLimits.headElements(), conversionPauseMillis),
+                readsBeforeWrite);
         // The correlation ids of a real coordinator never look like those of a lane.
         long boot = cluster.limit() == null ? random.nextLong() : DialogueTable.requesterOf(random.nextLong(), 0);
         ActorId actor = new ActorId(self.node(), self.incarnation());
@@ -308,6 +315,11 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return SimPeers.introductionOf(self);
     }
 
+    /// Sets `read-before-write` for the next start.
+    void readBeforeWrite() {
+        readsBeforeWrite = true;
+    }
+
     /// Sets the link times that this node believes to have measured.
     void setLinkTimes(LinkTimes times) {
         others.setLinkTimes(times);
@@ -395,15 +407,23 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
 
     /// Runs the action now, or when the paused process continues.
     private void whenAwake(Runnable action) {
-        long sleeps = pausedUntilNanos - cluster.world().nanos();
-        if (sleeps <= 0) {
+        if (cluster.world().nanos() >= pausedUntilNanos) {
             action.run();
             return;
         }
-        Peer started = self;
-        cluster.world().after(sleeps, () -> {
-            if (alive && self.equals(started)) {
-                action.run();
+        deferred.add(action);
+        runDeferredAfterPause(self);
+    }
+
+    /// Runs the oldest deferred action when the pause ends. Another pause may extend it meanwhile.
+    private void runDeferredAfterPause(Peer started) {
+        cluster.world().after(pausedUntilNanos - cluster.world().nanos(), () -> {
+            if (!alive || !self.equals(started)) {
+                return;
+            } else if (isRunning()) {
+                deferred.remove().run();
+            } else {
+                runDeferredAfterPause(started);
             }
         });
     }

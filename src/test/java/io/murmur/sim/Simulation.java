@@ -164,6 +164,7 @@ public final class Simulation {
     private final @Nullable AccessLog log;
 
     private boolean writesContent;
+    private boolean readsBeforeWrite;
     private @Nullable Outages outages;
 
     private enum Load {
@@ -248,8 +249,19 @@ public final class Simulation {
 
     /// Runs `seed` with commands, transactions and scripts that the engine executes.
     static Result runWithPrograms(long seed, Safeguards safeguards) {
-        return new Simulation(seed, safeguards, seed % SEEDS_PER_MOVING_PROGRAMS == 0, false, true, Load.PROGRAMS)
-                .run();
+        return withPrograms(seed, safeguards).run();
+    }
+
+    /// Like [#runWithPrograms], with `read-before-write = on`. No write may be withdrawn then.
+    static Result runWithReadsBeforeWrites(long seed) {
+        Simulation simulation = withPrograms(seed, Safeguards.ALL);
+        simulation.nodes.forEach(SimNode::readBeforeWrite);
+        simulation.readsBeforeWrite = true;
+        return simulation.run();
+    }
+
+    private static Simulation withPrograms(long seed, Safeguards safeguards) {
+        return new Simulation(seed, safeguards, seed % SEEDS_PER_MOVING_PROGRAMS == 0, false, true, Load.PROGRAMS);
     }
 
     /// Runs a simulation with collections, which clients also replace as a whole.
@@ -396,6 +408,7 @@ public final class Simulation {
                         + (cluster.limit() == null ? "" : EVICTING)
                         + (outages == null ? "" : WITH_OUTAGES)
                         + (log == null ? "" : EXECUTING)
+                        + (readsBeforeWrite ? ", reading before writes" : "")
                         + (usesRows() ? WITH_ROWS + nodes.getFirst().rowLimits() : ""),
                 world.traceHash(),
                 world.resultHash(),
@@ -791,6 +804,9 @@ public final class Simulation {
             if (!operation.hasEnded()) {
                 history.violate("never answered: " + operation);
             }
+        }
+        if (readsBeforeWrite && history.hasWithdrawals()) {
+            history.violate("a write was withdrawn, though all writes read first");
         }
         SimEpochs epochs = cluster.epochs();
         if (epochs != null) {

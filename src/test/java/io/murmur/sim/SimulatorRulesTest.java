@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -32,6 +33,22 @@ class SimulatorRulesTest {
         world.runUntil(2 * Simulation.LAST_REQUEST_NANOS);
 
         assertEquals(1, cluster.history().operations().size());
+    }
+
+    /// A node that woke up in between would look reachable, and get requests that it does not answer.
+    @Test
+    void nodeSleepsThroughOverlappingPauses() {
+        List<Long> sentNanos = new ArrayList<>();
+        network.lose((_, _) -> sentNanos.add(world.nanos()));
+        SimNode node = new SimNode(cluster, network, 0);
+        node.start();
+        node.pauseFor(1_000 * World.MILLI);
+        world.runUntil(500 * World.MILLI);
+        node.pauseFor(1_000 * World.MILLI);
+        sentNanos.clear();
+        world.runUntil(2_000 * World.MILLI);
+
+        assertEquals(1_500 * World.MILLI, sentNanos.getFirst());
     }
 
     /// A change makes a node announce its replicas soon. A restored node waits for that, and delays a plan meanwhile.

@@ -561,11 +561,15 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     ///   sums that it takes.
     /// - A write that replaces the value but keeps the expiry time, if it is sent only once. The write copies that
     ///   time, so its replica must know the time first.
+    /// - With [CoordinatorSettings#readsBeforeWrite], every write that does not replace the key, if it is sent only
+    ///   once.
     private boolean mayTakeFastRoute(ClientOperation.Put put) {
         Mutation write = put.mutation();
         boolean isOnlyAttempt = put.tries() == AttemptCount.ONLY;
         boolean deletesWhatWasRead = write instanceof Mutation.Delete && put.past() != null && isOnlyAttempt;
-        if (write instanceof ElementChange || deletesWhatWasRead) {
+        if (settings.readsBeforeWrite() && !write.replacesKey() && isOnlyAttempt) {
+            return false;
+        } else if (write instanceof ElementChange || deletesWhatWasRead) {
             return !keyRequests.rows().wasLarge(put.key());
         }
         return !(write.replacesKey() && write.end() == Lifetime.KEPT && isOnlyAttempt);

@@ -94,6 +94,10 @@ class TwoRoutesTest {
         List<String> expected = List.of(reply, shown);
         assertEquals(expected, resultOf(history, false, Safeguards.ALL));
         assertEquals(expected, resultOf(history, true, Safeguards.ALL), "with rows");
+        for (boolean isLarge : List.of(false, true)) {
+            var cluster = new ThreeNodes("k", isLarge, RefusedWriteTest.READING_FIRST);
+            assertEquals(expected, List.of(cluster.run(history), cluster.shown()), "with read-before-write");
+        }
         if (needed != null) {
             assertNotEquals(expected, resultOf(history, false, Safeguards.without(needed)), "without " + needed);
         }
@@ -247,6 +251,20 @@ class TwoRoutesTest {
         assertEquals("no reply", nodes.run("cut a;b SET k 1;a PEXPIREAT k @9000"));
         assertEquals("1", nodes.run("join;wait 500"));
         assertEquals("TRY_AGAIN", nodes.run("a DEL k;cut a;a PEXPIREAT k @9000;wait 1000"), "surely not executed");
+    }
+
+    /// The missed write has reached only the W replicas of the namespace, so the general route must still read two.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ''           | b SADD k x          | PEXPIREAT k @500 | 1  | {x} @500
+        ''           | b SET k 1 PXAT @500 | SET k 2 KEEPTTL  | OK | 2 @500
+        a SET k text | b SET k 1           | INCRBY k 5       | 6  | 6
+        """)
+    void aWriteToAllReplicasSeesWhatAQuorumHas(
+            String shared, String missed, String command, String reply, String shown) {
+        nodes.run(shared + ";cut a;" + missed + ";join");
+        nodes.submit("a " + command, 3);
+        assertEquals(List.of(reply, shown), List.of(nodes.run(""), nodes.shown()));
     }
 
     /// A namespace with W = 1 stays available when only one replica is left.

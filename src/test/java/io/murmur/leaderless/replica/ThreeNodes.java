@@ -83,10 +83,13 @@ public final class ThreeNodes {
     }
 
     ThreeNodes(String key, boolean isLarge, Safeguards safeguards, ConversionSettings conversions) {
-        this.key = Key.of(key);
-        for (NodeId id : IDS) {
+        this(key, isLarge, new CoordinatorSettings(ReplicationLimits.DEFAULT, safeguards, conversions, false));
+    }
 
-            var settings = new CoordinatorSettings(ReplicationLimits.DEFAULT, safeguards, conversions);
+    public ThreeNodes(String key, boolean isLarge, CoordinatorSettings settings) {
+        this.key = Key.of(key);
+        Safeguards safeguards = settings.safeguards();
+        for (NodeId id : IDS) {
             nodes.put(
                     id,
                     new Node(
@@ -139,12 +142,17 @@ public final class ThreeNodes {
 
     /// Submits a command without delivering any message, and returns its ticket.
     public int submit(String step) {
+        return submit(step, 0);
+    }
+
+    /// Like [#submit(String)], with the W of a plain write. With 0, that of the namespace applies.
+    public int submit(String step, int writeQuorum) {
         List<String> words = wordsOf(step.substring(2));
         var id = new OperationId(9, submitted.size() + 1L);
         Mutation mutation = PlainCommands.mutationOf(words);
         submitted.add(
                 mutation != null
-                        ? new ClientOperation.Put(key, mutation, null, id, AttemptCount.ONLY, 0)
+                        ? new ClientOperation.Put(key, mutation, null, id, AttemptCount.ONLY, writeQuorum)
                         : operationOf(words, id));
         step(
                 idOf(step),

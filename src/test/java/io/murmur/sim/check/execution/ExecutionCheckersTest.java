@@ -61,6 +61,38 @@ class ExecutionCheckersTest {
     }
 
     @Test
+    void rejectsWithdrawnIncrementAfterItsReply() {
+        call(0, 1, FRACTION);
+        withdrawn(2, 5, INTEGER);
+        call(3, 4, shows("40000.5"));
+        call(6, 7, shows("30000.5"));
+        assertAccepted();
+        call(8, 9, shows("40000.5"));
+        assertRejected("not a sum");
+    }
+
+    @Test
+    void rejectsWithdrawnRenewalAfterItsReply() {
+        call(0, 1, PUT, expireAt(5));
+        withdrawn(10, 13, expireAt(100));
+        call(11, 12, shows("50"));
+        assertAccepted();
+        call(14, 15, shows("50"));
+        assertRejected("shown though gone");
+    }
+
+    @Test
+    void letsOnlyAnOverlappingRenewalBuildOnAWithdrawnOne() {
+        call(0, 1, PUT, expireAt(5));
+        withdrawn(10, 13, expireAt(100));
+        call(14, 15, expireAt(200));
+        call(20, 21, shows("50"));
+        assertRejected("shown though gone");
+        call(11, 12, expireAt(200));
+        assertAccepted();
+    }
+
+    @Test
     void rejectsReadThatGoesBack() {
         add(new Call(1, 0, Call.Kind.EXECUTED, 0, 1, false, ""), FIELD, INTEGER);
         call(2, 3, shows("10000"));
@@ -300,6 +332,11 @@ class ExecutionCheckersTest {
                 "call " + accesses.size());
         List.of(actions).forEach(action -> add(call, FIELD, action));
         return call;
+    }
+
+    private void withdrawn(long startMillis, long endMillis, Action action) {
+        long start = startMillis * World.MILLI;
+        add(new Call(2, 0, Call.Kind.WITHDRAWN, start, endMillis * World.MILLI, false, "withdrawn"), FIELD, action);
     }
 
     private void add(Call call, Cell cell, Action action) {

@@ -1,0 +1,99 @@
+package io.murmur.leaderless.operation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.leaderless.conversion.ConversionSettings;
+import io.murmur.leaderless.replica.ThreeNodes;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.machine.Safeguards;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Tests when a write is visible that only an outdated replica accepts. [ThreeNodes] explains the notation.
+class RefusedWriteTest {
+    static final CoordinatorSettings READING_FIRST =
+            new CoordinatorSettings(ReplicationLimits.DEFAULT, Safeguards.ALL, ConversionSettings.DEFAULT, true);
+
+    /// @param history ends with a write that `a` has missed
+    /// @param read a read of the key, whose right reply is `right`. It is `withWrite` if it shows the refused write
+    record Case(String history, String write, String refusal, String read, String right, String withWrite) {}
+
+    static Stream<Case> cases() {
+        return Stream.of(
+                new Case(
+                        "a HINCRBY k f 1;cut a;b HINCRBYFLOAT k f 0.5",
+                        "HINCRBY k f 8",
+                        "NOT_A_NUMBER",
+                        "HGET k f",
+                        "1.5",
+                        "9.5"),
+                new Case(
+                        "a SADD k x;cut a;b PEXPIREAT k @50;wait 100",
+                        "PEXPIREAT k @900",
+                        "NO_SUCH_KEY",
+                        "SISMEMBER k x",
+                        "0",
+                        "1"),
+                new Case("cut a;b SET k text", "SADD k x", "WRONG_TYPE", "TYPE k", "string", "set"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void isNeverStoredIfWritesReadFirst(Case tried) {
+        var nodes = new ThreeNodes("k", false, READING_FIRST);
+        nodes.run(tried.history() + ";join");
+        var stored = nodes.objectAt("b");
+        int write = nodes.submit("a " + tried.write());
+        nodes.deliverUntil(ReplicaReply.Stored.class::isInstance);
+
+        assertEquals(tried.right(), nodes.run("b " + tried.read()));
+        assertEquals(tried.refusal(), nodes.replyTo(write));
+        for (String node : List.of("a", "b", "c")) {
+            assertEquals(stored, nodes.objectAt(node), node);
+        }
+    }
+
+    /// The acknowledgements are lost, so `a` does not know yet that it must refuse the write.
+    @ParameterizedTest
+    @MethodSource("cases")
+    void isOtherwiseVisibleOnlyUntilItsReply(Case tried) {
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
+        nodes.run(tried.history() + ";join");
+        int write = nodes.submit("a " + tried.write());
+        nodes.deliverUntil(message -> message instanceof ReplicaReply.Stored(_, var beyond) && beyond.isKnown());
+        nodes.loseMessages();
+        assertEquals(tried.withWrite(), nodes.run("b " + tried.read()));
+        assertEquals("no reply", nodes.replyTo(write));
+
+        nodes.run("wait 250");
+        assertEquals(tried.refusal(), nodes.replyTo(write));
+        for (String node : List.of("a", "b", "c")) {
+            assertEquals(tried.right(), nodes.run(node + " " + tried.read()), node);
+        }
+    }
+
+    /// The fraction is added after the increment was stored, but before its writer has an acknowledgement.
+    @Test
+    void isNotRefusedBecauseOfALaterWriteIfWritesReadFirst() {
+        var nodes = new ThreeNodes("k", false, READING_FIRST);
+        int write = nodes.submit("a HINCRBY k f 8");
+        nodes.deliverUntil(ReplicaReply.Stored.class::isInstance);
+        nodes.loseMessages();
+        assertEquals("8.5", nodes.run("b HINCRBYFLOAT k f 0.5"));
+
+        nodes.run("wait 250");
+        assertEquals("8", nodes.replyTo(write));
+        assertEquals("{f=8.5}", nodes.shown());
+    }
+
+    @Test
+    void readingFirstCostsARoundTripExceptForWritesThatReplaceTheKey() {
+        var nodes = new ThreeNodes("k", false, READING_FIRST);
+        assertEquals(1, nodes.roundTripsOf("a SET k 1"));
+        assertEquals(2, nodes.roundTripsOf("a INCRBY k 1"));
+        assertEquals(1, nodes.roundTripsOf("a DEL k"));
+    }
+}
