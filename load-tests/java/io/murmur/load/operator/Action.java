@@ -9,6 +9,7 @@ enum Action {
     KILL(false),
     PAUSE(false),
     PARTITION(false),
+    USERS(false),
     ROLLING_RESTART(false),
     WRONG_CLOCKS(false),
     IDLE(false),
@@ -65,7 +66,7 @@ enum Action {
 
     /// Returns whether this action changes the network or the mounts, which must then be private.
     boolean needsEnclosure() {
-        return this == PARTITION || this == LONG_PARTITION || this == FULL_DISK;
+        return this == PARTITION || this == USERS || this == LONG_PARTITION || this == FULL_DISK;
     }
 
     /// Returns the name on the command line and in reports.

@@ -31,6 +31,7 @@ final class OperatorDrill implements AutoCloseable {
     private final Writers writers;
     private final Inspection inspection;
     private final Outages outages;
+    private final UserChanges users;
     private final Plans plans;
     private final DiskLosses losses;
     private final @Nullable RepairSteps repairs;
@@ -60,6 +61,7 @@ final class OperatorDrill implements AutoCloseable {
         this.writers = new Writers(questions, ledgers, plan.seed());
         this.inspection = new Inspection(cluster, ledgers, writers);
         this.outages = new Outages(cluster, writers, inspection, hittable, clock);
+        this.users = new UserChanges(cluster, hittable);
         this.plans = new Plans(cluster, inspection);
         this.losses = new DiskLosses(cluster, ledgers, writers, inspection, plans, hittable);
         RepairSettings selfRepair = plan.selfRepair();
@@ -150,6 +152,7 @@ final class OperatorDrill implements AutoCloseable {
             case KILL -> outages.kill(random);
             case PAUSE -> outages.pause(random);
             case PARTITION -> outages.partition(random);
+            case USERS -> users.changeOnBothSides(random);
             case ROLLING_RESTART -> outages.rollingRestart(random);
             case WRONG_CLOCKS -> outages.wrongClocks(random);
             case IDLE -> outages.idle(random);

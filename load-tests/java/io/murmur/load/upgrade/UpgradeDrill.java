@@ -37,8 +37,8 @@ import java.util.regex.Pattern;
 /// 6. Reads every key through every node, and restores the cluster from [Backups].
 /// 7. Links a [SecondRegion] that runs the release, if that has links, and upgrades it under load.
 ///
-/// After each step, all nodes must be ready and must have the same data and the same users. [ExpiringKeys] are written
-/// and checked between the steps, and also written while a node is stopped for its upgrade.
+/// After each step, all nodes must be ready and must have the same data and the same [Logins]. [ExpiringKeys] are
+/// written and checked between the steps, and also written while a node is stopped for its upgrade.
 ///
 /// If the release has `raft` namespaces, one of them is under load throughout. Otherwise, numbered databases must
 /// stay disabled until an operator enables them, and plans must be rejected until the last node is upgraded.
@@ -80,6 +80,7 @@ final class UpgradeDrill {
     private final Findings findings;
     private final List<Integer> all = new ArrayList<>(FIRST);
     private final Backups backups;
+    private final Logins logins;
     private final OldCollections collections;
     private final LeaderlessCommands commands;
     private final ExpiringKeys expiring;
@@ -105,6 +106,7 @@ final class UpgradeDrill {
         this.findings = new Findings(progress);
         this.released = released;
         this.backups = new Backups(questions, findings);
+        this.logins = new Logins(questions, findings);
         this.collections = new OldCollections(questions, findings);
         this.commands = new LeaderlessCommands(questions::askPlainly, LEADERLESS, plan.readyMillis(), findings);
         this.expiring = new ExpiringKeys(questions::askPlainly, SOON_MILLIS, findings);
@@ -122,6 +124,7 @@ final class UpgradeDrill {
             awaitReady(node);
         }
         changeUsers(0, "released");
+        logins.create(all);
         backups.mark("old:");
         collections.write(all);
         // With the next stage, the release executes the first three commands of the oldest keys.
@@ -219,6 +222,7 @@ final class UpgradeDrill {
             findings.say(name + ": " + questions.awaitAgreement(node));
         }
         collections.read(name, all, System.nanoTime());
+        logins.check(name, all);
         expiring.check(name, all);
         expiring.advance(LEADERLESS, all);
         questions.awaitAgreement(0);

@@ -44,8 +44,13 @@ final class Passwords {
         return bytes;
     }
 
-    private String newPrefix() {
-        return "pbkdf2:" + ROUNDS + ":" + HexFormat.of().formatHex(randomBytes(SALT_BYTES)) + ":";
+    /// Returns the start of a hash with a random salt.
+    String newPrefix() {
+        return prefixWith(HexFormat.of().formatHex(randomBytes(SALT_BYTES)));
+    }
+
+    private static String prefixWith(String salt) {
+        return "pbkdf2:" + ROUNDS + ":" + salt + ":";
     }
 
     /// Returns whether `text` is a password hash in the format of Redis or Murmur.
@@ -61,31 +66,49 @@ final class Passwords {
         }
     }
 
+    /// Returns the salt and rounds for a user's new passwords. They are those of its other passwords, so that one
+    /// computation checks a password against all of them.
+    ///
+    /// @param seed names the cluster and the user. The first salt is derived from it, so that nodes that add or
+    ///     remove the same password concurrently use the same hash
+    static String prefixFor(List<String> existing, String seed) {
+        return existing.isEmpty()
+                ? prefixWith(sha256(seed.getBytes(StandardCharsets.UTF_8)).substring(0, 2 * SALT_BYTES))
+                : prefixOf(existing.getFirst());
+    }
+
     /// Rewrites a rule of `ACL SETUSER` so that it has a salted hash in place of a password. Returns other rules
-    /// unchanged.
+    /// unchanged. A removal becomes several rules if the user has the password with several salts.
     ///
     /// @param existing the salted hashes that the user already has
-    String replacePasswordWithHash(String rule, List<String> existing) {
+    /// @param prefix the salt and rounds for a new password
+    static List<String> replacePasswordWithHash(String rule, List<String> existing, String prefix) {
         String argument = rule.isEmpty() ? "" : rule.substring(1);
         // `>` adds and `<` removes a password. `#` adds and `!` removes a hash.
         return switch (rule.isEmpty() ? ' ' : rule.charAt(0)) {
-            case '>' -> "#" + salted(sha256(argument.getBytes(StandardCharsets.UTF_8)), existing);
-            case '<' -> "!" + requireExisting(sha256(argument.getBytes(StandardCharsets.UTF_8)), existing);
+            case '>' -> List.of("#" + hash(sha256(argument.getBytes(StandardCharsets.UTF_8)), prefix));
+            case '<' -> removals(sha256(argument.getBytes(StandardCharsets.UTF_8)), existing);
             case '#' -> {
                 check(argument);
-                yield SHA_256.matcher(argument).matches() ? "#" + salted(argument, existing) : rule;
+                yield List.of(SHA_256.matcher(argument).matches() ? "#" + hash(argument, prefix) : rule);
             }
-            case '!' -> SHA_256.matcher(argument).matches() ? "!" + requireExisting(argument, existing) : rule;
-            default -> rule;
+            case '!' -> SHA_256.matcher(argument).matches() ? removals(argument, existing) : List.of(rule);
+            default -> List.of(rule);
         };
     }
 
-    private String requireExisting(String sha256, List<String> existing) {
-        String match = findMatch(existing, sha256);
-        if (match == null) {
+    private static List<String> removals(String sha256, List<String> existing) {
+        List<String> rules = existing.stream()
+                .map(Passwords::prefixOf)
+                .distinct()
+                .map(prefix -> hash(sha256, prefix))
+                .filter(existing::contains)
+                .map(match -> "!" + match)
+                .toList();
+        if (rules.isEmpty()) {
             throw new MalformedBytes("The password you are trying to remove from the user does not exist");
         }
-        return match;
+        return rules;
     }
 
     /// Returns the SHA-256 of a password in hexadecimal, as Redis prints it.
@@ -96,12 +119,6 @@ final class Passwords {
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException("this Java has no SHA-256", missing);
         }
-    }
-
-    /// Returns the salted hash for a SHA-256. Reuses the salt of the user's other passwords, so that one
-    /// computation checks a password against all of them.
-    private String salted(String sha256, List<String> others) {
-        return hash(sha256, others.isEmpty() ? newPrefix() : prefixOf(others.getFirst()));
     }
 
     private static String prefixOf(String salted) {

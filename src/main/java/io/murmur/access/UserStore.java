@@ -2,6 +2,7 @@ package io.murmur.access;
 
 import io.murmur.access.rules.UserTable;
 import java.io.IOException;
+import java.util.concurrent.CompletionStage;
 
 /// Persists the table of users, and notifies other nodes of changes.
 public interface UserStore {
@@ -27,6 +28,14 @@ public interface UserStore {
     /// Writes the table durably. Never called by two threads at the same time.
     void write(UserTable table) throws IOException;
 
-    /// Reports that this node has changed a user. The table is already on disk.
-    void onChanged(UserTable table);
+    /// Returns whether all members can read a table that [UserTable#hasRights].
+    boolean supportsRights();
+
+    /// Returns a text that is the same on all members, and differs between clusters.
+    String clusterId();
+
+    /// Reports that this node has changed a user. The change is already on disk.
+    ///
+    /// @return a stage that completes when the change may be acknowledged
+    CompletionStage<Void> onChanged();
 }

@@ -1,13 +1,16 @@
 package io.murmur.access;
 
 import io.murmur.access.rules.Refusal;
+import io.murmur.access.rules.RightsEditor;
 import io.murmur.access.rules.User;
 import io.murmur.access.rules.UserEditor;
 import io.murmur.access.rules.UserRecord;
 import io.murmur.access.rules.UserTable;
+import io.murmur.access.rules.WholeUser;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
@@ -44,7 +47,7 @@ public final class Users {
     private static final Logger LOG = LoggerFactory.getLogger(Users.class);
     private static final int QUEUED_TASKS_MAX = 500;
     private static final long IDLE_SECONDS = 10;
-    private static final User OPEN_DEFAULT = User.parse(User.DEFAULT, "on nopass ~* &* +@all");
+    private static final User OPEN_DEFAULT = User.parse(User.DEFAULT, User.OPEN_RULES);
 
     /// An immutable view of the users: the shared table, and the effective users, which include the configured
     /// ones.
@@ -70,19 +73,24 @@ public final class Users {
             });
 
     private volatile State state;
+    private volatile UserTable savedTable;
 
     /// @throws IOException if the store cannot be read
     public Users(Collection<ConfiguredUser> configuredUsers, UserStore store, NodeId self, InstantSource clock)
             throws IOException {
         for (ConfiguredUser user : configuredUsers) {
-            this.configuredUsers.put(user.name(), applyRules(User.withoutPermissions(user.name()), user.rules()));
+            UserEditor editor = new UserEditor(User.withoutPermissions(user.name()), commands);
+            String prefix = passwords.newPrefix();
+            user.rules().forEach(rule -> applyRule(editor, rule, prefix));
+            this.configuredUsers.put(user.name(), editor.build());
             limits.put(user.name(), user.limits());
         }
         this.store = store;
         this.self = self;
         this.clock = clock;
         this.audit = new Audit(clock);
-        this.state = buildState(store.read());
+        this.savedTable = store.read();
+        this.state = buildState(savedTable);
         worker.allowCoreThreadTimeOut(true);
     }
 
@@ -94,10 +102,11 @@ public final class Users {
         }
     }
 
-    private User applyRules(User original, List<String> words) {
-        UserEditor editor = new UserEditor(original, commands);
-        words.forEach(word -> editor.apply(passwords.replacePasswordWithHash(word, editor.passwords())));
-        return editor.build();
+    /// Applies a rule of `ACL SETUSER`, and returns it with salted hashes in place of its password.
+    private static List<String> applyRule(UserEditor editor, String word, String prefix) {
+        List<String> rules = Passwords.replacePasswordWithHash(word, editor.passwords(), prefix);
+        rules.forEach(editor::apply);
+        return rules;
     }
 
     private State buildState(UserTable table) {
@@ -202,24 +211,34 @@ public final class Users {
         return user.refusal(Objects.requireNonNull(facts, request.text(0)), request);
     }
 
-    /// Creates or changes a user with the rules of `ACL SETUSER`, and stores it with [#change]. Hashing takes
-    /// milliseconds for each password.
+    /// Creates or changes a user on all nodes, with the rules of `ACL SETUSER`. Returns after this node has persisted
+    /// the change. Hashing takes milliseconds for each password.
     ///
-    /// @throws io.murmur.bytes.MalformedBytes if a rule is invalid. Nothing has changed in that case
-    public void edit(String name, List<String> words) throws IOException {
-        User original = find(name);
-        change(
+    /// @return a stage that completes when the change may be acknowledged
+    /// @throws MalformedBytes if a rule is invalid. Nothing has changed in that case
+    /// @throws IOException if the change cannot be persisted or the table is full. Nothing has changed in that case
+    public CompletionStage<Void> edit(String name, List<String> words) throws IOException {
+        State known = state;
+        User original = known.byName().getOrDefault(name, User.withoutPermissions(name));
+        UserEditor editor = new UserEditor(original, commands);
+        String prefix = Passwords.prefixFor(original.passwords(), store.clusterId() + " " + name);
+        List<String> rules = new ArrayList<>();
+        words.forEach(word -> rules.addAll(applyRule(editor, word, prefix)));
+        UserRecord record = known.table().records().get(name);
+        // A table with rights proves that all members support them, even if this node has not heard from each.
+        return change(
                 name,
-                applyRules(original == null ? User.withoutPermissions(name) : original, words)
-                        .text());
+                store.supportsRights() || known.table().hasRights()
+                        ? RightsEditor.edit(name, record, rules, clock.millis(), Safeguards.ALL)
+                        : WholeUser.replacing(record, editor.build().text(), clock.millis(), self));
     }
 
-    /// Sets or deletes a user on all nodes. Returns after this node has persisted the change and sent it to the
-    /// other nodes.
-    ///
-    /// @param text the result of [User#text], or null to delete the user
-    /// @throws IOException if the change cannot be persisted or the table is full. Nothing has changed in that case
-    public void change(String name, @Nullable String text) throws IOException {
+    /// Deletes a user on all nodes. The result and the failures are as for [#edit].
+    public CompletionStage<Void> delete(String name) throws IOException {
+        return change(name, WholeUser.replacing(table().records().get(name), null, clock.millis(), self));
+    }
+
+    private CompletionStage<Void> change(String name, UserRecord change) throws IOException {
         if (isConfigured(name)) {
             throw new IOException(
                     "the user " + name + " is defined in murmur.access.users of this node's configuration,"
@@ -227,19 +246,15 @@ public final class Users {
         }
         store.checkChangeAllowed();
         synchronized (writeLock) {
-            UserTable oldTable = table();
-            UserRecord oldRecord = oldTable.records().get(name);
-            // The change must be newer than the record that it replaces, even if the clock was set back.
-            long millis = Math.max(clock.millis(), oldRecord == null ? 0 : oldRecord.millis() + 1);
-            UserTable newTable = oldTable.withChange(name, new UserRecord(text, millis, self));
-            if (text != null && newTable.encoded().length > UserTable.BYTES_MAX) {
+            UserTable newTable = table().withChange(name, change);
+            if (change.text() != null && newTable.definitionBytes() > UserTable.BYTES_MAX) {
                 throw new IOException("the definitions of all users together exceed " + UserTable.BYTES_MAX / 1024
                         + " KiB: use fewer or shorter rules, or put users into the configuration");
             }
-            store.write(newTable);
+            write(newTable);
             merge(newTable);
         }
-        store.onChanged(table());
+        return store.onChanged();
     }
 
     /// Returns the users that commands have set on any node.
@@ -247,9 +262,14 @@ public final class Users {
         return state.table();
     }
 
+    /// Returns the part of [#table] that is on this node's disk.
+    public UserTable savedTable() {
+        return savedTable;
+    }
+
     /// Merges a table from another node into this node's table. Does not write to disk, so call [#save] afterwards.
     ///
-    /// @return whether `other` had a newer change
+    /// @return whether `other` had a new change
     public boolean merge(UserTable other) {
         // The list of listeners also serves as the lock for replacing the state.
         synchronized (changeListeners) {
@@ -257,7 +277,9 @@ public final class Users {
             if (merged.equals(table())) {
                 return false;
             }
-            state = buildState(merged);
+            State next = buildState(merged);
+            announceMissedDeletions(next);
+            state = next;
             passwords.retainCached(
                     all().stream().flatMap(user -> user.passwords().stream()).toList());
         }
@@ -265,11 +287,33 @@ public final class Users {
         return true;
     }
 
+    /// Shows the listeners a state without the users that were deleted and created again on another node. Otherwise
+    /// the connections of a deleted user would stay open, with the rights of the new one.
+    private void announceMissedDeletions(State next) {
+        SortedMap<String, User> remaining = new TreeMap<>(state.byName());
+        table().records().forEach((name, record) -> {
+            if (!isConfigured(name)
+                    && next.byName().containsKey(name)
+                    && next.table().records().getOrDefault(name, record).hasDeletionOf(record)) {
+                remaining.remove(name);
+            }
+        });
+        if (remaining.size() < state.byName().size()) {
+            state = new State(table(), remaining);
+            changeListeners.forEach(Runnable::run);
+        }
+    }
+
     /// Persists the current table, including the changes from [#merge].
     public void save() throws IOException {
         synchronized (writeLock) {
-            store.write(table());
+            write(table());
         }
+    }
+
+    private void write(UserTable table) throws IOException {
+        store.write(table);
+        savedTable = table;
     }
 
     /// Returns the audit log, to which all servers report denials.

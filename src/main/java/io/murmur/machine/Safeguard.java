@@ -230,6 +230,15 @@ public enum Safeguard {
     /// The users that another node sends are merged with the known users. Otherwise an old message would bring back
     /// a deleted user.
     MERGE_USERS,
+    /// A grant to a user lifts only the revocations that its node knows. Otherwise a node that is cut off, or whose
+    /// clock is ahead, would undo a revocation.
+    REVOCATION_BEATS_GRANT,
+    /// A command that resets a user and repeats one of its rights does not grant that right anew. Otherwise a script
+    /// that applies an old definition on a node that is cut off would undo a revocation.
+    REPEATED_RIGHT_IS_NO_GRANT,
+    /// A change of a user is acknowledged only when a majority has stored it, if one is reachable. Otherwise it would
+    /// be lost with one disk.
+    USER_CHANGE_AWAITS_MAJORITY,
     /// A sync of the log covers every file that was written since the last sync. Protects: durability.
     SYNC_EVERY_SEGMENT,
     /// After a failed write or sync, the log accepts no more records, because a second sync may succeed although

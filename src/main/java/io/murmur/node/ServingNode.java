@@ -239,7 +239,9 @@ final class ServingNode implements AutoCloseable {
     private void startUsers() {
         users.start(
                 actors.guardian(),
+                known.formed().cluster(),
                 () -> known.otherMembers(_ -> true),
+                known::isReachable,
                 Duration.ofMillis(settings.membership().gossipMillis()),
                 context.newOutbox(),
                 known.features(),

@@ -14,6 +14,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.ring.ClusterId;
 import io.murmur.config.settings.PekkoSettings;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
@@ -28,10 +29,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -51,6 +54,9 @@ public final class SharedUsers implements UserStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedUsers.class);
     private static final int FORMAT = 1;
+    /// The format of a table that [UserTable#hasRights]. Others keep the first format, which older
+    /// releases can read.
+    private static final int FORMAT_WITH_RIGHTS = 2;
     /// The maximum number of queued messages. Further messages are dropped, and later rounds send their content
     /// again.
     private static final int QUEUE_CAPACITY = 256;
@@ -61,6 +67,8 @@ public final class SharedUsers implements UserStore {
     private final Inbox<UserActor.Command> inbox = new Inbox<>(QUEUE_CAPACITY);
     private final Users users;
     private volatile CommonFeatures features = _ -> false;
+    private volatile boolean hasReceivedUsers;
+    private volatile String clusterId = "";
     private volatile BooleanSupplier isConfirmed = () -> false;
 
     /// @param configured the users in the configuration
@@ -86,19 +94,27 @@ public final class SharedUsers implements UserStore {
     /// @param confirmed whether another member has confirmed that no other process runs as this node
     public void start(
             ActorRef<NodeGuardian.Command> guardian,
+            ClusterId cluster,
             Supplier<List<NodeId>> otherMembers,
+            Predicate<NodeId> isReachable,
             Duration interval,
             Outbox outbox,
             CommonFeatures commonFeatures,
             BooleanSupplier confirmed) {
+        clusterId = cluster.toString();
         features = commonFeatures;
         isConfirmed = confirmed;
-        var userExchange = new UserExchange(otherMembers, new SplittableRandom(), Safeguards.ALL);
+        var userExchange = new UserExchange(otherMembers, isReachable, new SplittableRandom(), Safeguards.ALL);
         NodeGuardian.start(
                 guardian,
                 UserActor.create(
                         new UserActor.Dependencies(
-                                userExchange, interval, users::table, this::mergeRemoteUsers, outbox, NodeClock.SYSTEM),
+                                userExchange,
+                                interval,
+                                users::savedTable,
+                                this::mergeRemoteUsers,
+                                outbox,
+                                NodeClock.SYSTEM),
                         inbox),
                 "users",
                 DispatcherSelector.fromConfig(PekkoSettings.BACKGROUND_DISPATCHER));
@@ -119,7 +135,7 @@ public final class SharedUsers implements UserStore {
     private void mergeRemoteUsers(UserTable remoteTable) {
         // A user can be set only if all nodes support shared users. So they all do, even if this node has not yet
         // heard from each of them.
-        features = CommonFeatures.ALL;
+        hasReceivedUsers = true;
         users.merge(remoteTable);
         try {
             users.save();
@@ -160,17 +176,17 @@ public final class SharedUsers implements UserStore {
     private static UserTable decode(byte[] bytes) {
         BytesReader in = new BytesReader(bytes);
         int format = in.u8();
-        if (format != FORMAT) {
+        if (format != FORMAT && format != FORMAT_WITH_RIGHTS) {
             throw new MalformedBytes("users of format " + format + " are not known to this version");
         }
-        UserTable table = UserTable.readFrom(in);
+        UserTable table = UserTable.readFrom(in, format == FORMAT_WITH_RIGHTS);
         in.expectEnd();
         return table;
     }
 
     @Override
     public void checkChangeAllowed() throws IOException {
-        if (!features.has(Feature.SHARED_USERS)) {
+        if (!hasReceivedUsers && !features.has(Feature.SHARED_USERS)) {
             throw new IOException("not all nodes of the cluster support users yet: upgrade the others first");
         } else if (!isConfirmed.getAsBoolean()) {
             throw new TemporarilyUnavailable(
@@ -182,11 +198,30 @@ public final class SharedUsers implements UserStore {
     @Override
     public void write(UserTable table) throws IOException {
         byte[] encoded = table.encoded();
-        file.write(new BytesWriter(1 + encoded.length).u8(FORMAT).raw(encoded).toByteArray());
+        int format = table.hasRights() ? FORMAT_WITH_RIGHTS : FORMAT;
+        file.write(new BytesWriter(1 + encoded.length).u8(format).raw(encoded).toByteArray());
     }
 
     @Override
-    public void onChanged(UserTable table) {
-        inbox.offer(new UserActor.Command.AnnounceChange());
+    public boolean supportsRights() {
+        return features.has(Feature.USER_RIGHTS);
+    }
+
+    @Override
+    public String clusterId() {
+        return clusterId;
+    }
+
+    @Override
+    public CompletionStage<Void> onChanged() {
+        CompletableFuture<Boolean> settled = new CompletableFuture<>();
+        inbox.offer(new UserActor.Command.AnnounceChange(settled));
+        // The actor notices a timeout only in its next round, and a full inbox drops the command.
+        return settled.completeOnTimeout(false, UserExchange.MAJORITY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .thenAccept(isOnMajority -> {
+                    if (!isOnMajority) {
+                        LOG.warn("A change of a user is not yet stored on a majority of the nodes");
+                    }
+                });
     }
 }

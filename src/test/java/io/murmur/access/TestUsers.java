@@ -5,6 +5,8 @@ import io.murmur.machine.NodeId;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /// Creates [Users] that are not persisted, for tests.
 public final class TestUsers {
@@ -22,7 +24,19 @@ public final class TestUsers {
         public void write(UserTable table) {}
 
         @Override
-        public void onChanged(UserTable table) {}
+        public boolean supportsRights() {
+            return true;
+        }
+
+        @Override
+        public String clusterId() {
+            return "test";
+        }
+
+        @Override
+        public CompletionStage<Void> onChanged() {
+            return CompletableFuture.completedFuture(null);
+        }
     };
 
     private TestUsers() {}

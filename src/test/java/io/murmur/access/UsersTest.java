@@ -2,6 +2,7 @@ package io.murmur.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.access.rules.Refusal;
 import io.murmur.access.rules.User;
+import io.murmur.access.rules.UserRights;
 import io.murmur.access.rules.UserTable;
 import io.murmur.machine.NodeId;
 import java.io.IOException;
@@ -17,6 +19,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +34,7 @@ class UsersTest {
         private UserTable written = UserTable.EMPTY;
         private final List<UserTable> told = new ArrayList<>();
         private boolean isFull;
+        private boolean supportsRights = true;
 
         @Override
         public UserTable read() {
@@ -48,8 +53,19 @@ class UsersTest {
         }
 
         @Override
-        public void onChanged(UserTable table) {
-            told.add(table);
+        public boolean supportsRights() {
+            return supportsRights;
+        }
+
+        @Override
+        public String clusterId() {
+            return "test";
+        }
+
+        @Override
+        public CompletionStage<Void> onChanged() {
+            told.add(written);
+            return CompletableFuture.completedFuture(null);
         }
     }
 
@@ -85,7 +101,7 @@ class UsersTest {
         User ann = Objects.requireNonNull(users().find("ann"));
         assertEquals("~a*", ann.keyRules());
         assertEquals("-@all +get +set", ann.commandRules());
-        users.change("ann", null);
+        users.delete("ann");
         assertNull(users().find("ann"));
     }
 
@@ -127,7 +143,7 @@ class UsersTest {
         assertEquals("-@all +get", Objects.requireNonNull(users.find("ann")).commandRules());
         IOException refused = assertThrows(IOException.class, () -> users.edit("ann", List.of("off")));
         assertTrue(String.valueOf(refused.getMessage()).contains("murmur.access.users"), refused::getMessage);
-        assertThrows(IOException.class, () -> users.change("ann", null));
+        assertThrows(IOException.class, () -> users.delete("ann"));
         assertNotNull(logIn(users, "ann", "secret"));
         assertNull(logIn(users, "ann", "x"));
     }
@@ -181,5 +197,70 @@ class UsersTest {
         assertEquals(
                 Refusal.Reason.COMMAND,
                 Objects.requireNonNull(users.refusal(ann, "INFO")).reason());
+    }
+
+    @Test
+    void keepsTheOldFormUntilAllNodesSupportRights() throws Exception {
+        store.supportsRights = false;
+        Users users = users();
+        users.edit("ann", List.of("on", ">secret"));
+        assertFalse(store.written.hasRights());
+        Users upgraded = TestUsers.of(List.of());
+        upgraded.edit("bob", List.of("on"));
+        users.merge(upgraded.table());
+        users.edit("ann", List.of("+get"));
+        assertInstanceOf(UserRights.class, store.written.records().get("ann"));
+        assertNotNull(logIn(users, "ann", "secret"));
+    }
+
+    @Test
+    void revokesAPasswordThatTwoNodesHaveAddedConcurrently() throws Exception {
+        Users users = users();
+        Users other = TestUsers.of(List.of());
+        users.edit("ann", List.of("on", ">secret"));
+        users.edit("ann", List.of("<secret"));
+        other.edit("ann", List.of("on", ">secret"));
+        users.merge(other.table());
+        assertNull(logIn(users, "ann", "secret"));
+        assertFalse(new String(users.table().encoded(), StandardCharsets.ISO_8859_1).contains("secret"));
+    }
+
+    @Test
+    void removesAPasswordWithAllItsSalts() throws Exception {
+        Users users = users();
+        users.edit("bob", List.of(">secret"));
+        String foreign = Objects.requireNonNull(users.find("bob")).passwords().getFirst();
+        users.edit("ann", List.of("on", ">secret", "#" + foreign));
+        assertEquals(2, Objects.requireNonNull(users.find("ann")).passwords().size());
+        users.edit("ann", List.of("<secret"));
+        assertNull(logIn(users, "ann", "secret"));
+    }
+
+    @Test
+    void listenersSeeADeletionThatThisNodeHasMissed() throws Exception {
+        Users users = users();
+        users.edit("ann", List.of("on"));
+        Users other = TestUsers.of(List.of());
+        other.merge(users.table());
+        List<Boolean> existed = new ArrayList<>();
+        users.addChangeListener(() -> existed.add(users.find("ann") != null));
+        other.edit("ann", List.of("reset", "on"));
+        users.merge(other.table());
+        other.delete("ann");
+        other.edit("ann", List.of("on"));
+        users.merge(other.table());
+        assertEquals(List.of(true, false, true), existed);
+    }
+
+    @Test
+    void doesNotClaimToHaveStoredWhatItCouldNotWrite() throws Exception {
+        Users users = users();
+        Users other = TestUsers.of(List.of());
+        other.edit("ann", List.of("on"));
+        users.merge(other.table());
+        store.isFull = true;
+        assertThrows(IOException.class, users::save);
+        assertNotNull(users.find("ann"));
+        assertEquals(UserTable.EMPTY, users.savedTable());
     }
 }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.murmur.access.rules.UserRecord;
 import io.murmur.access.rules.UserTable;
+import io.murmur.access.rules.WholeUser;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.config.BadSettings;
 import io.murmur.config.settings.NodeSettings;
@@ -108,7 +108,7 @@ final class LostProtectionTest {
             })
     void considersUsersSetByAclCommands(String rules, boolean isClosed) throws Exception {
         byte[] table = UserTable.EMPTY
-                .withChange("default", new UserRecord(rules, 1, new NodeId(1)))
+                .withChange("default", new WholeUser(rules, 1, new NodeId(1)))
                 .encoded();
         new DurableFile(folder.resolve("users"))
                 .write(new BytesWriter(100).u8(1).raw(table).toByteArray());

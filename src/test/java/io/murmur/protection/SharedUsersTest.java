@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// exchange frames.
 final class SharedUsersTest {
 
-    private static final String RULES = "on nopass ~* +@all";
+    private static final List<String> RULES = List.of("on", "nopass", "~*", "+@all");
 
     @TempDir
     private Path folder;
@@ -48,7 +49,7 @@ final class SharedUsersTest {
 
     @Test
     void userIsTheSameOnAllNodesAndAfterRestarts() throws Exception {
-        nodes.users(0).change("alice", RULES);
+        nodes.users(0).edit("alice", RULES);
         awaitUser(1, "alice", true);
         awaitUser(2, "alice", true);
         for (int node = 0; node < 3; node++) {
@@ -60,11 +61,11 @@ final class SharedUsersTest {
 
     @Test
     void restartedNodeCatchesUpBeforeAcceptingClients() throws Exception {
-        nodes.users(0).change("alice", RULES);
+        nodes.users(0).edit("alice", RULES);
         awaitUser(2, "alice", true);
         nodes.stop(2);
-        nodes.users(1).change("alice", null);
-        nodes.users(1).change("bob", RULES);
+        nodes.users(1).delete("alice");
+        nodes.users(1).edit("bob", RULES);
         awaitUser(0, "bob", true);
         nodes.start(2);
         assertNull(nodes.users(2).find("alice"));
@@ -74,7 +75,7 @@ final class SharedUsersTest {
 
     @Test
     void nodeDoesNotStartWhenItsFileCannotBeRead() throws Exception {
-        nodes.users(0).change("alice", RULES);
+        nodes.users(0).edit("alice", RULES);
         awaitUser(2, "alice", true);
         nodes.stop(0);
         Path file = nodes.file(0);
@@ -95,7 +96,7 @@ final class SharedUsersTest {
         nodes = new ThreeUserNodes(folder.resolve("mixed"), _ -> false);
         nodes.start(0);
         IOException refused =
-                assertThrows(IOException.class, () -> nodes.users(0).change("alice", RULES));
+                assertThrows(IOException.class, () -> nodes.users(0).edit("alice", RULES));
         assertEquals("not all nodes of the cluster support users yet: upgrade the others first", refused.getMessage());
         assertNull(nodes.users(0).find("alice"));
     }
@@ -106,10 +107,10 @@ final class SharedUsersTest {
         nodes.isConfirmed.set(false);
         nodes.start(0);
         assertThrows(
-                UserStore.TemporarilyUnavailable.class, () -> nodes.users(0).change("alice", RULES));
+                UserStore.TemporarilyUnavailable.class, () -> nodes.users(0).edit("alice", RULES));
         assertNull(nodes.users(0).find("alice"));
         nodes.isConfirmed.set(true);
-        nodes.users(0).change("alice", RULES);
+        nodes.users(0).edit("alice", RULES);
         assertNotNull(nodes.users(0).find("alice"));
     }
 }

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -54,7 +55,7 @@ final class ThreeUserNodes {
 
     private final Path folder;
     private final CommonFeatures features;
-    private final Map<Integer, Running> running = new TreeMap<>();
+    private final Map<Integer, Running> running = new ConcurrentSkipListMap<>();
     /// Whether the nodes have confirmed that no other node runs under their name.
     final AtomicBoolean isConfirmed = new AtomicBoolean(true);
 
@@ -88,7 +89,14 @@ final class ThreeUserNodes {
         running.put(node, new Running(users, peers, system));
         connect();
         users.start(
-                system, () -> others(node), EVERY, new Outbox(ways, FrameLimits.DEFAULT), features, isConfirmed::get);
+                system,
+                CLUSTER.cluster(),
+                () -> others(node),
+                other -> running.containsKey((int) other.bits() - 1),
+                EVERY,
+                new Outbox(ways, FrameLimits.DEFAULT),
+                features,
+                isConfirmed::get);
         users.fetchUsersFrom(others(node).stream()
                 .filter(other -> running.containsKey((int) other.bits() - 1))
                 .toList());

@@ -8,8 +8,11 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -23,9 +26,17 @@ import java.util.random.RandomGenerator;
 ///
 /// Merging tolerates lost, late and duplicated messages, so an exchange keeps no state. The machine does not store
 /// the users either: each input contains them.
+///
+/// A change of this node is sent to all members, followed by a comparison. The replies show which members have stored
+/// it. The change is [UserNotice.Settled] once a majority has it, or all reachable members, or after a timeout.
 public final class UserExchange implements Machine<UserInput, Void> {
 
+    /// The longest time for which a change waits for members that seem reachable.
+    public static final Duration MAJORITY_TIMEOUT = Duration.ofSeconds(3);
+
     private final Supplier<List<NodeId>> members;
+    private final Predicate<NodeId> isReachable;
+    private final List<PendingChange> pendingChanges = new ArrayList<>();
     private final RandomGenerator random;
     private final Safeguards safeguards;
     /// The members that have not replied since [UserInput.Opening].
@@ -35,7 +46,12 @@ public final class UserExchange implements Machine<UserInput, Void> {
 
     /// @param members supplies the current other members of the cluster
     /// @param safeguards the enabled safety rules. Only tests disable any
-    public UserExchange(Supplier<List<NodeId>> members, RandomGenerator random, Safeguards safeguards) {
+    public UserExchange(
+            Supplier<List<NodeId>> members,
+            Predicate<NodeId> isReachable,
+            RandomGenerator random,
+            Safeguards safeguards) {
+        this.isReachable = isReachable;
         this.members = members;
         this.random = random;
         this.safeguards = safeguards;
@@ -61,21 +77,47 @@ public final class UserExchange implements Machine<UserInput, Void> {
                 } else if (!otherMembers.isEmpty()) {
                     compare(List.of(otherMembers.get(random.nextInt(otherMembers.size()))), users, out);
                 }
+                if (!pendingChanges.isEmpty()) {
+                    // A member that stores the newest change also stores the earlier ones.
+                    announce(pendingChanges.getLast().lackingAmong(otherMembers), users, out);
+                }
             }
             case UserInput.Opening(var users, var reachable) -> {
                 awaitedMembers.addAll(reachable);
                 compare(reachable, users, out);
                 publishIfAllReplied(out);
             }
-            case UserInput.Changed(var users) -> {
-                correlation++;
-                // True: the message has the whole table, so a receiver sends back the changes that this node lacks.
-                otherMembers.forEach(member -> out.send(member, new UserMessage.Tell(correlation, true, users)));
+            case UserInput.Changed(var id, var users) -> {
+                announce(otherMembers, users, out);
+                pendingChanges.add(new PendingChange(id, users, correlation, now.nanos()));
             }
             case UserInput.Received(var from, UserMessage.Compare compare, var users) ->
                 out.send(from, replyTo(compare, users));
-            case UserInput.Received(var from, UserMessage.Tell received, var users) ->
+            case UserInput.Received(var from, UserMessage.Table received, var users) ->
                 onTableReceived(from, received, users, out);
+        }
+        settleChanges(otherMembers, now, out);
+    }
+
+    /// Sends the whole table, so that a receiver sends back the changes that this node lacks. Then asks whether it has
+    /// arrived.
+    private void announce(List<NodeId> recipients, UserTable users, Outputs<Void> out) {
+        correlation++;
+        UserMessage table = UserMessage.Table.of(correlation, true, users);
+        recipients.forEach(member -> out.send(member, table));
+        compare(recipients, users, out);
+    }
+
+    private void settleChanges(List<NodeId> otherMembers, Now now, Outputs<Void> out) {
+        for (PendingChange change : List.copyOf(pendingChanges)) {
+            boolean isOnMajority = change.isOnMajority(otherMembers);
+            if (isOnMajority
+                    || change.lackingAmong(otherMembers).stream().noneMatch(isReachable)
+                    || change.isOverdue(now.nanos())
+                    || !safeguards.has(Safeguard.USER_CHANGE_AWAITS_MAJORITY)) {
+                pendingChanges.remove(change);
+                out.publish(new UserNotice.Settled(change.id(), isOnMajority));
+            }
         }
     }
 
@@ -87,18 +129,19 @@ public final class UserExchange implements Machine<UserInput, Void> {
 
     private static UserMessage replyTo(UserMessage.Compare compare, UserTable users) {
         boolean differs = compare.hash() != hashOf(users);
-        return new UserMessage.Tell(compare.correlation(), differs, differs ? users : UserTable.EMPTY);
+        return UserMessage.Table.of(compare.correlation(), differs, differs ? users : UserTable.EMPTY);
     }
 
-    private void onTableReceived(NodeId from, UserMessage.Tell received, UserTable users, Outputs<Void> out) {
+    private void onTableReceived(NodeId from, UserMessage.Table received, UserTable users, Outputs<Void> out) {
         UserTable merged = merge(users, received.users());
         if (!merged.equals(users)) {
             out.publish(new UserNotice.Learnt(merged));
         }
         if (received.isAll() && !merged.equals(received.users())) {
             // False: this reply has only the missing changes, so the exchange ends with it.
-            out.send(from, new UserMessage.Tell(received.correlation(), false, merged.missingFrom(received.users())));
+            out.send(from, UserMessage.Table.of(received.correlation(), false, merged.missingFrom(received.users())));
         }
+        pendingChanges.forEach(change -> change.onReceived(from, received, correlation));
         if (awaitedMembers.remove(from)) {
             publishIfAllReplied(out);
         }

@@ -4,7 +4,7 @@ import io.murmur.access.rules.UserTable;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
-/// The inputs of [UserExchange]. Each contains the users that this node has at that moment.
+/// The inputs of [UserExchange]. Each contains the users that this node has on disk at that moment.
 public sealed interface UserInput {
 
     /// The periodic timer has fired.
@@ -18,7 +18,9 @@ public sealed interface UserInput {
     }
 
     /// A command has changed a user on this node.
-    record Changed(UserTable users) implements UserInput {}
+    ///
+    /// @param id identifies the change in [UserNotice.Settled]
+    record Changed(long id, UserTable users) implements UserInput {}
 
     /// A message from another node.
     record Received(NodeId from, UserMessage message, UserTable users) implements UserInput {}

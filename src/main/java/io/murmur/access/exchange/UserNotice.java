@@ -13,4 +13,10 @@ public sealed interface UserNotice extends Message {
 
     /// All members named in [UserInput.Opening] have replied, and their changes are merged.
     record Compared() implements UserNotice {}
+
+    /// The client of a [UserInput.Changed] need not wait any longer.
+    ///
+    /// @param isOnMajority whether a majority of the members has stored the change. If not, the other members are
+    ///     unreachable, or have not confirmed it in time
+    record Settled(long id, boolean isOnMajority) implements UserNotice {}
 }

@@ -1,6 +1,7 @@
 /// Replicates the users that commands have set to all nodes. [UserExchange] is the entry point.
 ///
-/// A change is sent to all members at once. Each node also periodically sends the hash of its users to a random
+/// A change is sent to all members at once, and its client waits until a majority has stored it, if one is reachable.
+/// Each node also periodically sends the hash of its users to a random
 /// member. If the hashes differ, both nodes receive the changes that they lack. So a change also reaches nodes that
 /// were unreachable.
 ///

@@ -52,6 +52,13 @@ record CommandRule(boolean allows, String name) {
         return name.equals(ALL) || covers(earlier.name);
     }
 
+    /// Returns whether the two rules may decide differently about a command. A category counts as containing every
+    /// command, so that the result is the same in all releases.
+    boolean conflictsWith(CommandRule other) {
+        return allows != other.allows
+                && (isCategory() || other.isCategory() || covers(other.name) || other.covers(name));
+    }
+
     /// Returns whether `otherName` is this rule's name or one of its subcommands.
     private boolean covers(String otherName) {
         return otherName.startsWith(name)

@@ -33,6 +33,9 @@ public record User(
     /// The user of connections that have not logged in.
     public static final String DEFAULT = "default";
 
+    /// The rules of [#DEFAULT] until it is changed.
+    public static final String OPEN_RULES = "on nopass ~* &* +@all";
+
     static final String ANY = "*";
 
     private static final int NAME_LENGTH_MAX = 128;

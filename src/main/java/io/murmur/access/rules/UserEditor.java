@@ -77,6 +77,16 @@ public final class UserEditor {
         }
     }
 
+    /// Applies a key or channel rule, unless the user may use all keys or all channels already.
+    void applyUnlessCovered(String ruleText) {
+        boolean isCovered = ruleText.startsWith("&")
+                ? channels.contains(User.ANY)
+                : !keys.isEmpty() && keys.getFirst().allowsEverything();
+        if (!isCovered) {
+            apply(ruleText);
+        }
+    }
+
     private void applyKeyword(String ruleText) {
         switch (ruleText.toLowerCase(Locale.ROOT)) {
             case "on" -> isEnabled = true;

@@ -2,7 +2,8 @@
 /// share.
 ///
 /// [User] is the entry point. It is built from the rules of Redis's `ACL SETUSER`, and decides whether a request is
-/// allowed. A [UserTable] holds the newest change of each user. Merging tables in any order gives the same result.
+/// allowed. A [UserTable] holds a [UserRecord] for each user. Merging tables keeps concurrent changes, and a
+/// revocation wins over a concurrent grant: see [UserRights].
 ///
 /// This package sees passwords only as salted hashes. `io.murmur.access` creates and checks the hashes, and holds the
 /// users of a running node.

@@ -12,7 +12,10 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Outputs;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -32,7 +35,9 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
         record MessageReceived(NodeId from, UserMessage message) implements Command {}
 
         /// Notifies all members that a command has changed a user on this node.
-        record AnnounceChange() implements Command {}
+        ///
+        /// @param settled completed when the client need not wait any longer. True if a majority has the change
+        record AnnounceChange(CompletableFuture<Boolean> settled) implements Command {}
 
         /// Compares the users with those of `members`, before this node accepts clients. This command may be
         /// sent only once.
@@ -55,7 +60,7 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
     /// The dependencies of the actor.
     ///
     /// @param interval the interval between two rounds
-    /// @param users returns the current users of this node
+    /// @param users returns the users that this node has on disk
     /// @param applyUsers applies newer user changes from another node. It may block until they are on disk
     public record Dependencies(
             UserExchange machine,
@@ -68,6 +73,8 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
     private final Dependencies dependencies;
     private final Inbox<Command> inbox;
     private final Outputs<Void> outputs = new ActorOutputs();
+    private final Map<Long, CompletableFuture<Boolean>> unsettled = new HashMap<>();
+    private long lastChangeId;
     private CompletableFuture<Void> compared = new CompletableFuture<>();
 
     public static Behavior<Command> create(Dependencies dependencies, Inbox<Command> inbox) {
@@ -99,7 +106,11 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
         switch (command) {
             case Command.MessageReceived(var from, var message) ->
                 runMachine(new UserInput.Received(from, message, users()));
-            case Command.AnnounceChange() -> runMachine(new UserInput.Changed(users()));
+            case Command.AnnounceChange(var settled) -> {
+                lastChangeId++;
+                unsettled.put(lastChangeId, settled);
+                runMachine(new UserInput.Changed(lastChangeId, users()));
+            }
             case Command.CompareWith(var members, var done) -> {
                 compared = done;
                 runMachine(new UserInput.Opening(users(), members));
@@ -129,6 +140,8 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
             switch ((UserNotice) event) {
                 case UserNotice.Learnt(var users) -> dependencies.applyUsers().accept(users);
                 case UserNotice.Compared _ -> compared.complete(null);
+                case UserNotice.Settled(var id, var isOnMajority) ->
+                    Objects.requireNonNull(unsettled.remove(id)).complete(isOnMajority);
             }
         }
     }

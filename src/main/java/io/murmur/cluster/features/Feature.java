@@ -165,6 +165,9 @@ public enum Feature {
     /// Linked clusters tell each other which evictable keys their clients read.
     LINKED_READS(20),
 
+    /// A user is stored and exchanged as separate rights, so that concurrent changes merge.
+    USER_RIGHTS(20),
+
     /// A gateway passes the pages of large collections on to the other replicas of its cluster.
     SPOOLS(20),
 

@@ -2,8 +2,8 @@ package io.murmur.access.exchange;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.access.rules.UserRecord;
 import io.murmur.access.rules.UserTable;
+import io.murmur.access.rules.WholeUser;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -35,10 +35,10 @@ final class UserExchangeTest {
         }
     };
     private final UserExchange exchange =
-            new UserExchange(() -> List.of(ANT, BEE), new SplittableRandom(1), Safeguards.ALL);
+            new UserExchange(() -> List.of(ANT, BEE), _ -> true, new SplittableRandom(1), Safeguards.ALL);
 
     private static UserTable user(String name) {
-        return UserTable.EMPTY.withChange(name, new UserRecord("on", 1, BEE));
+        return UserTable.EMPTY.withChange(name, new WholeUser("on", 1, BEE));
     }
 
     private List<Message> after(UserInput input) {
@@ -77,5 +77,18 @@ final class UserExchangeTest {
         assertEquals(
                 List.of(new UserMessage.Tell(8, false, UserTable.EMPTY)),
                 after(new UserInput.Received(ANT, new UserMessage.Compare(8, UserExchange.hashOf(ALICE)), ALICE)));
+    }
+
+    @Test
+    void changeWaitsForTheReplyToItsOwnComparison() {
+        long earlier =
+                ((UserMessage) after(new UserInput.Ticked(UserTable.EMPTY)).getLast()).correlation();
+        long own = ((UserMessage) after(new UserInput.Changed(1, ALICE)).getLast()).correlation();
+        assertEquals(List.of(), after(saysEqual(earlier)));
+        assertEquals(List.of(new UserNotice.Settled(1, true)), after(saysEqual(own)));
+    }
+
+    private static UserInput saysEqual(long correlation) {
+        return new UserInput.Received(ANT, new UserMessage.Tell(correlation, false, UserTable.EMPTY), ALICE);
     }
 }

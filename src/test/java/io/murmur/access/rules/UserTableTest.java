@@ -21,7 +21,7 @@ class UserTableTest {
         UserTable table = UserTable.EMPTY;
         for (int i = random.nextInt(6); i > 0; i--) {
             String text = random.nextBoolean() ? null : "on +get" + random.nextInt(2);
-            UserRecord change = new UserRecord(text, random.nextInt(3), new NodeId(random.nextInt(2)));
+            UserRecord change = new WholeUser(text, random.nextInt(3), new NodeId(random.nextInt(2)));
             table = table.withChange("user" + random.nextInt(3), change);
         }
         return table;
@@ -45,13 +45,13 @@ class UserTableTest {
     @Test
     void keepsTheNewestChange() {
         NodeId node = new NodeId(1);
-        UserTable old = UserTable.EMPTY.withChange("a", new UserRecord("on", 5, node));
-        UserTable deleted = UserTable.EMPTY.withChange("a", new UserRecord(null, 6, node));
+        UserTable old = UserTable.EMPTY.withChange("a", new WholeUser("on", 5, node));
+        UserTable deleted = UserTable.EMPTY.withChange("a", new WholeUser(null, 6, node));
         assertEquals(deleted, old.merge(deleted));
         assertSame(deleted, deleted.merge(old));
         assertSame(
                 deleted.records().get("a"),
-                deleted.withChange("a", new UserRecord("on", 5, node)).records().get("a"));
+                deleted.withChange("a", new WholeUser("on", 5, node)).records().get("a"));
     }
 
     @Test
@@ -61,11 +61,11 @@ class UserTableTest {
             UserTable table = random(random);
             byte[] encoded = table.encoded();
             BytesReader in = new BytesReader(encoded);
-            assertEquals(table, UserTable.readFrom(in));
+            assertEquals(table, UserTable.readFrom(in, false));
             in.expectEnd();
             if (encoded.length > 1) {
                 byte[] cut = Arrays.copyOf(encoded, encoded.length - 1);
-                assertThrows(MalformedBytes.class, () -> UserTable.readFrom(new BytesReader(cut)));
+                assertThrows(MalformedBytes.class, () -> UserTable.readFrom(new BytesReader(cut), false));
                 assertNotEquals(0, table.records().size());
             }
         }

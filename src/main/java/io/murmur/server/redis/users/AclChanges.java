@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /// Implements `ACL SETUSER` and `ACL DELUSER`. These commands hash passwords and wait for the disk, so they run on
@@ -29,7 +31,8 @@ final class AclChanges {
 
     /// A change to the users. It throws an [IOException] if the change cannot be persisted.
     private interface Change {
-        Reply apply() throws IOException;
+        /// Returns the reply, which is held back until enough nodes have stored the change.
+        CompletionStage<Reply> apply() throws IOException;
     }
 
     /// Runs a change on the thread of [Users], records it in the audit log, and replies with its result.
@@ -37,17 +40,20 @@ final class AclChanges {
         String user = call.session().user().name();
         String client = call.session().remoteAddress();
         call.await(
-                users.runOnWorker(() -> {
-                    try {
-                        Reply reply = change.apply();
-                        users.audit().recordAction(user, client, description);
-                        return reply;
-                    } catch (UserStore.TemporarilyUnavailable cause) {
-                        return new Reply.Failure("TRYAGAIN", String.valueOf(cause.getMessage()));
-                    } catch (IOException cause) {
-                        return Reply.error(String.valueOf(cause.getMessage()));
-                    }
-                }),
+                users.<CompletionStage<Reply>>runOnWorker(() -> {
+                            try {
+                                CompletionStage<Reply> reply = change.apply();
+                                users.audit().recordAction(user, client, description);
+                                return reply;
+                            } catch (UserStore.TemporarilyUnavailable cause) {
+                                return CompletableFuture.completedFuture(
+                                        new Reply.Failure("TRYAGAIN", String.valueOf(cause.getMessage())));
+                            } catch (IOException cause) {
+                                return CompletableFuture.completedFuture(
+                                        Reply.error(String.valueOf(cause.getMessage())));
+                            }
+                        })
+                        .thenCompose(reply -> reply),
                 call::answer);
     }
 
@@ -56,10 +62,10 @@ final class AclChanges {
         String name = arguments.removeFirst();
         User.checkName(name);
         // If the client has left out the name, its first rule takes that place.
-        execute(call, "ACL SETUSER" + withoutPasswords(argumentsFrom(call.request(), 2)), () -> {
-            users.edit(name, arguments);
-            return Replies.OK;
-        });
+        execute(
+                call,
+                "ACL SETUSER" + withoutPasswords(argumentsFrom(call.request(), 2)),
+                () -> users.edit(name, arguments).thenApply(_ -> Replies.OK));
     }
 
     /// Returns the arguments from `firstIndex` on as strings. Rejects invalid UTF-8, because two different binary
@@ -91,14 +97,14 @@ final class AclChanges {
         }
         String description = names.stream().map(users::nameForLog).collect(Collectors.joining(" ", "ACL DELUSER ", ""));
         execute(call, description, () -> {
-            int deleted = 0;
+            List<CompletableFuture<Void>> deletions = new ArrayList<>();
             for (String name : names) {
                 if (users.find(name) != null) {
-                    users.change(name, null);
-                    deleted++;
+                    deletions.add(users.delete(name).toCompletableFuture());
                 }
             }
-            return Reply.number(deleted);
+            return CompletableFuture.allOf(deletions.toArray(CompletableFuture<?>[]::new))
+                    .thenApply(_ -> Reply.number(deletions.size()));
         });
     }
 }

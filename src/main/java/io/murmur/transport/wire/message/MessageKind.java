@@ -195,6 +195,12 @@ public enum MessageKind {
 
     USERS_COMPARED(60, MEMBER, UserMessage.Compare.class, UserMessage.Compare::writeTo, UserMessage.Compare::readFrom),
     USERS_TOLD(61, MEMBER, UserMessage.Tell.class, UserMessage.Tell::writeTo, UserMessage.Tell::readFrom),
+    USER_RIGHTS_TOLD(
+            178,
+            MEMBER,
+            UserMessage.TellRights.class,
+            UserMessage.TellRights::writeTo,
+            UserMessage.TellRights::readFrom),
 
     CHUNK_OFFERED(48, MEMBER, ChunkMessage.Offered.class, ChunkBodies::writeOffered, ChunkBodies::readOffered),
     CHUNK_GRANTED(49, MEMBER, ChunkMessage.Granted.class, ChunkBodies::writeGranted, ChunkBodies::readGranted),
@@ -300,6 +306,7 @@ public enum MessageKind {
                     LOAD_RESTORES,
                     USERS_COMPARED,
                     USERS_TOLD,
+                    USER_RIGHTS_TOLD,
                     LINK_OFFERED,
                     LEVEL_TOLD,
                     LEVEL_SUPPORTED,
@@ -324,6 +331,7 @@ public enum MessageKind {
                     GOSSIP_DELTA,
                     USERS_COMPARED,
                     USERS_TOLD,
+                    USER_RIGHTS_TOLD,
                     ANNOUNCED,
                     CAPACITY,
                     LINKED_READS,
