@@ -237,6 +237,21 @@ spec:
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} needs a snapshot of {{ $labels.raft_namespace }} but is not receiving one"
             runbook: src/docs/operate/runbooks.md#a-replica-does-not-catch-up
+        - alert: MurmurRaftRowsWrong
+          # The second term covers a replica that is found wrong before the first scrape of its process.
+          expr: increase(murmur_raft_wrong_rows_total[1h]) > 0 or (murmur_raft_wrong_rows_total > 0 unless murmur_raft_wrong_rows_total offset 1h)
+          labels:
+            severity: critical
+          annotations:
+            summary: "a Raft replica on {{ or $labels.pod $labels.instance }} had wrong rows: check its memory and disk"
+            runbook: src/docs/operate/runbooks.md#rows-do-not-match-the-log
+        - alert: MurmurRaftReplicasDiffer
+          expr: murmur_raft_differing_groups > 0
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} has found Raft replicas that differ, and no majority can repair them"
+            runbook: src/docs/operate/runbooks.md#rows-do-not-match-the-log
         - alert: MurmurRaftReplicasPaused
           expr: murmur_raft_paused > 0
           for: 1m

@@ -70,6 +70,27 @@ tests:
         eval_time: 38m
         exp_samples:
           - { labels: '{alertname="MurmurRaftCatchUpStalled"}', value: 1 }
+  - name: wrong rows
+    interval: 1m
+    input_series:
+      - series: 'murmur_raft_wrong_rows_total{instance="n1"}'
+        values: '0 0 1x90'
+      - series: 'murmur_raft_wrong_rows_total{instance="n2"}'
+        values: '_ _ 1x90'
+      - series: 'murmur_raft_differing_groups{instance="n3"}'
+        values: '0 0 1x10 0x80'
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 1m
+        exp_samples: []
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{alertname="MurmurRaftRowsWrong"}', value: 2 }
+          - { labels: '{alertname="MurmurRaftReplicasDiffer"}', value: 1 }
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 70m
+        exp_samples: []
   - name: a full disk
     interval: 1m
     input_series:

@@ -9,11 +9,21 @@ import java.util.Map;
 /// Java threads, which it divides into Java and native code.
 final class StageTimes {
 
+    /// The prefixes of the classes that check and compare the rows of Raft replicas.
+    private static final List<String> ROW_CHECKS = List.of(
+            "io.murmur.consensus.group.check.",
+            "io.murmur.consensus.audit.",
+            "io.murmur.shard.hosting.RegularComparisons",
+            "io.murmur.shard.hosting.AuditedReplica");
+
     private final Map<Stage, Long> javaSamples = new EnumMap<>(Stage.class);
     private final Map<Stage, Long> nativeSamples = new EnumMap<>(Stage.class);
     private final Map<Stage, Long> threadMicros = new EnumMap<>(Stage.class);
     private long sampledMicros;
     private long samples;
+
+    /// The samples with a class of [#ROW_CHECKS] anywhere in their stack, so that the reads of rows count too.
+    private long rowCheckSamples;
 
     /// Adds one sample.
     ///
@@ -22,6 +32,9 @@ final class StageTimes {
         Stage stage = Stage.ofStack(classesFromTop);
         (inNative ? nativeSamples : javaSamples).merge(stage, 1L, Long::sum);
         samples++;
+        if (classesFromTop.stream().anyMatch(name -> ROW_CHECKS.stream().anyMatch(name::startsWith))) {
+            rowCheckSamples++;
+        }
     }
 
     /// Adds the CPU time of one thread, or of several with the same name.
@@ -56,8 +69,14 @@ final class StageTimes {
             text.append(row("not sampled", 0, 0, (double) sampledMicros / operations));
             total += (double) sampledMicros / operations;
         }
-        return text.append(String.format(Locale.ROOT, "| all, from %,d samples | | | | %.1f |%n", samples, total))
-                .toString();
+        text.append(String.format(Locale.ROOT, "| all, from %,d samples | | | | %.1f |%n", samples, total));
+        if (javaSamples.containsKey(Stage.CONSENSUS)) {
+            text.append(String.format(
+                    Locale.ROOT,
+                    "%nChecks and comparisons of Raft rows, with all that they call: %.2f%% of the samples.%n",
+                    100.0 * rowCheckSamples / samples));
+        }
+        return text.toString();
     }
 
     private static String row(String title, double java, double inNative, double threads) {

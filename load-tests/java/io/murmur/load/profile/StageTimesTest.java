@@ -46,4 +46,14 @@ final class StageTimesTest {
         assertTrue(table.contains("| gc | 0.0 | 0.0 | 20.0 | 20.0 |"), table);
         assertTrue(table.contains("| all, from 4 samples | | | | 120.0 |"), table);
     }
+
+    @Test
+    void chargesReadsOfRowsToTheChecksThatCauseThem() {
+        StageTimes times = new StageTimes();
+        times.sample(List.of("org.rocksdb.RocksDB", "io.murmur.consensus.group.check.EntryChecker"), true);
+        for (int i = 0; i < 3; i++) {
+            times.sample(List.of("io.murmur.consensus.group.GroupReplica"), false);
+        }
+        assertTrue(times.table(1).contains("25.00% of the samples"), times.table(1));
+    }
 }

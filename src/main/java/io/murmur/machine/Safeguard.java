@@ -452,6 +452,13 @@ public enum Safeguard {
     /// A replica whose row does not fit a patch applies no further entries, and fetches a snapshot.
     WRONG_BASE_NEEDS_SNAPSHOT,
 
+    /// A follower appends no uncommitted entry that is based on other rows than its own. Protects: a leader's wrong row
+    /// does not replace the acknowledged value on the other replicas.
+    CHECK_ROWS_BEFORE_APPEND,
+
+    /// A replica whose rows a regular comparison has outvoted replaces them, even if it leads.
+    REPAIR_OUTVOTED_ROWS,
+
     /// A new leader's reply depends on the inherited entry that wrote a row, even if the leader has skipped that
     /// entry's patch. Protects: the reads of a local session never go back.
     READ_AWAITS_SKIPPED_PATCH,

@@ -45,6 +45,12 @@ final class RaftMetrics {
                 "murmur.raft.early.replies",
                 "Early replies that this node delivered after its own sync",
                 statistics::earlyReplies);
+        bindings.counter(
+                "murmur.raft.wrong.rows", "Replicas on this node whose rows were found wrong", statistics::wrongRows);
+        bindings.gauge(
+                "murmur.raft.differing.groups",
+                "Groups whose replicas differ without a majority that can repair them",
+                statistics::differingGroups);
         Timer syncs = Timer.builder("murmur.raft.log.sync")
                 .description("Time to write one record of the Raft log and sync it")
                 .serviceLevelObjectives(OperationMetrics.BUCKET_BOUNDS)

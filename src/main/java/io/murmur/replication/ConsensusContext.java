@@ -207,6 +207,11 @@ public record ConsensusContext(
             }
 
             @Override
+            public boolean mayCheckRows() {
+                return features.has(Feature.ROW_CHECKS);
+            }
+
+            @Override
             public boolean hasQuorumShortcuts() {
                 return features.has(Feature.QUORUM_SHORTCUTS);
             }

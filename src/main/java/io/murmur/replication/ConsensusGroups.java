@@ -7,6 +7,7 @@ import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.config.settings.NodeSettings;
 import io.murmur.consensus.audit.ComparedReplicas;
+import io.murmur.consensus.audit.ComparisonSettings;
 import io.murmur.consensus.audit.ShownKey;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.consensus.group.caller.CallerSettings;
@@ -309,6 +310,8 @@ public final class ConsensusGroups implements AutoCloseable {
             markerFile.write(new byte[] {MARKER_FORMAT});
         }
         RowScrub rowScrub = new RowScrub(settings.scrub());
+        loop.execute(() -> openShard.compareRegularly(new ComparisonSettings(
+                settings.scrub().cycleMillis(), settings.scrub().bytesPerSecond())));
         // The predicate selects the commands that write. The shard rejects them while the disk is full.
         loop.execute(() -> openShard.watchDisk(
                 rowScrub,

@@ -2,6 +2,7 @@ package io.murmur.shard;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.audit.ComparisonSettings;
 import io.murmur.consensus.commit.Coordinator;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.consensus.group.caller.GroupRequest;
@@ -73,6 +74,7 @@ import org.jspecify.annotations.Nullable;
 public final class Shard implements AutoCloseable {
 
     private static final int EXPIRY_INTERVAL_MILLIS = 1_000;
+    private static final int COPY_CLEANUP_MILLIS = 5_000;
 
     public final Peers peers;
     public final DiskWatch disk;
@@ -135,6 +137,7 @@ public final class Shard implements AutoCloseable {
             disk.tick();
             peers.links.tick(thread.now());
             startupCatchUp.tick();
+            groups.comparisons.tick();
             peers.busy.tick();
             batches.awaitHangingSync();
         });
@@ -345,6 +348,14 @@ public final class Shard implements AutoCloseable {
         thread.run(() -> {
             files.watchFreeSpace(freeSpace);
             disk.startScrub(scrub, isWrite);
+        });
+    }
+
+    /// Starts comparing the replicas of the Raft groups, with the cycle and the rate of the scrub.
+    public void compareRegularly(ComparisonSettings scrub) {
+        thread.run(() -> {
+            groups.comparisons.start(scrub);
+            thread.runEvery(COPY_CLEANUP_MILLIS, files.keeper()::deleteOldCopies);
         });
     }
 

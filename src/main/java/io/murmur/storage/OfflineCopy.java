@@ -256,6 +256,7 @@ public final class OfflineCopy {
                 && !name.startsWith(DamagedDatabase.UNFINISHED_COPY + "/")
                 && !name.startsWith(DamagedDatabase.OLD + "/")
                 && !name.startsWith(RowFiles.PARTITIONS + RowFiles.DAMAGED_SUFFIX + "/")
+                && !name.startsWith(RowFiles.PARTITIONS + "/" + RowFiles.REPLACED + "/")
                 && !SetAside.contains(name)
                 && !name.endsWith(".new");
     }

@@ -249,11 +249,11 @@ final class NodeMetricsTest {
         assertEquals(1, seriesOf(name::equals));
     }
 
-    /// A node has 22 series. Each namespace adds 17, regardless of its number of groups. Each follower in a
+    /// A node has 24 series. Each namespace adds 17, regardless of its number of groups. Each follower in a
     /// namespace adds 2.
     @Test
     void limitsTheNumberOfRaftSeries() {
-        assertEquals(22 + 17 + 2, seriesOf(name -> name.startsWith("murmur_raft_")));
+        assertEquals(24 + 17 + 2, seriesOf(name -> name.startsWith("murmur_raft_")));
     }
 
     @Test

@@ -27,6 +27,8 @@ final class RaftMetricsTest {
     void exportsEachValueUnderItsName() {
         statistics.publish(BoundMetrics.viewWithFollower("n2"));
         statistics.recordEarlyReply();
+        statistics.recordWrongRows();
+        statistics.setDifferingGroups(7);
         List<String> missing = new ArrayList<>("""
             murmur_raft_groups{raft_namespace="jobs"} 256.0
             murmur_raft_groups_without_majority{raft_namespace="jobs"} 91.0
@@ -43,6 +45,8 @@ final class RaftMetricsTest {
             murmur_raft_snapshots_total{raft_namespace="jobs"} 103.0
             murmur_raft_snapshot_received_bytes_total{raft_namespace="jobs"} 104.0
             murmur_raft_paused 1.0
+            murmur_raft_wrong_rows_total 1.0
+            murmur_raft_differing_groups 7.0
             murmur_raft_early_replies_total 1.0
             """.lines().toList());
         missing.removeAll(metrics.scrape().lines().toList());

@@ -90,6 +90,9 @@ public final class ThreeShards implements AutoCloseable {
     private static final RaftNames NAMES =
             new RaftNames(group -> group.number() == 0 ? "jobs" : "spread", node -> "n" + node.bits());
 
+    /// Whether all nodes check rows and take part in regular comparisons.
+    public volatile boolean mayCheckRows;
+
     /// One node.
     private static final class Node implements ShardLinks, ShardClients {
         private final ThreeShards all;
@@ -615,6 +618,11 @@ public final class ThreeShards implements AutoCloseable {
                 @Override
                 public void onKeyChanged(Key key, long writer) {
                     onChange.accept(key);
+                }
+
+                @Override
+                public boolean mayCheckRows() {
+                    return mayCheckRows;
                 }
 
                 @Override

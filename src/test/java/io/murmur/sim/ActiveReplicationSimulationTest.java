@@ -387,6 +387,8 @@ class ActiveReplicationSimulationTest {
                     REFUSE_PAGE_BEHIND_LOG,
                     SKIP_PATCH_BEHIND_SNAPSHOT,
                     WRONG_BASE_NEEDS_SNAPSHOT,
+                    CHECK_ROWS_BEFORE_APPEND,
+                    REPAIR_OUTVOTED_ROWS,
                     READ_AWAITS_SKIPPED_PATCH,
                     REMEMBER_WRONG_ROWS,
                     LOG_TRANSACTION_ROWS_WHOLE,

@@ -168,6 +168,9 @@ public enum Feature {
     /// A user is stored and exchanged as separate rights, so that concurrent changes merge.
     USER_RIGHTS(20),
 
+    /// Raft entries carry checks of the rows that they are based on, and a majority can outvote a replica's rows.
+    ROW_CHECKS(20),
+
     /// A gateway passes the pages of large collections on to the other replicas of its cluster.
     SPOOLS(20),
 

@@ -15,7 +15,13 @@ final class Observations {
     /// One report of one replica.
     ///
     /// @param applied the index of the last log entry that the replica had applied when it read the row
-    private record Observation(NodeId replica, long applied, HeldRow row) {}
+    private record Observation(NodeId replica, long applied, HeldRow row) {
+
+        /// Returns whether the row is newer than the replica's log position, as after an unfinished snapshot transfer.
+        boolean isAhead() {
+            return row.index() > applied;
+        }
+    }
 
     private final List<Observation> observations = new ArrayList<>();
     private final SortedMap<NodeId, HeldRow> latestRows = new TreeMap<>();
@@ -60,6 +66,37 @@ final class Observations {
             }
         }
         return false;
+    }
+
+    /// Returns the replicas whose reports contradict one version of the row that each replica of a majority has
+    /// reported. The value is the log index of such a replica's first report.
+    SortedMap<NodeId, Long> outvoted(int majority) {
+        SortedMap<NodeId, Long> outvoted = new TreeMap<>();
+        for (NodeId replica : latestRows.keySet()) {
+            List<Observation> own = observations.stream()
+                    .filter(item -> item.replica().equals(replica))
+                    .toList();
+            List<Observation> against = observations.stream()
+                    .filter(other -> !other.replica().equals(replica) && !other.isAhead())
+                    .filter(other -> own.stream().anyMatch(item -> contradictInAnyOrder(item, other)))
+                    .toList();
+            if (against.stream().anyMatch(version -> countHolders(against, version.row()) >= majority)) {
+                outvoted.put(replica, own.getFirst().applied());
+            }
+        }
+        return outvoted;
+    }
+
+    private static long countHolders(List<Observation> reports, HeldRow version) {
+        return reports.stream()
+                .filter(item -> item.row().isSame(version))
+                .map(Observation::replica)
+                .distinct()
+                .count();
+    }
+
+    private static boolean contradictInAnyOrder(Observation one, Observation other) {
+        return one.applied() <= other.applied() ? contradict(one, other) : contradict(other, one);
     }
 
     /// Returns whether two reports differ although they must be equal. They must be equal if both were read at the

@@ -15,8 +15,10 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.Correlations;
+import io.murmur.machine.dialogue.Quorums;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -71,12 +73,19 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     /// The replicas that have not been silent. A reply counts only if it names one of them as the leader.
     private final Set<NodeId> responsive = new TreeSet<>();
     private final SortedMap<Key, DifferingKey> differing = new TreeMap<>();
+    private final NavigableMap<NodeId, Long> outvoted = new TreeMap<>();
     private Phase phase = Phase.PAGE;
     private @Nullable AuditRequest request;
     private int checkCount;
 
     /// The time of the next check of Paxos registers, or null if the comparison is not pausing.
     private @Nullable Long pausedUntilNanos;
+
+    /// The pause between two pages, see [#limitRate].
+    private long pagePauseMillis;
+
+    /// The time at which the next page is due, or null if the comparison does not wait for that.
+    private @Nullable Long nextPageNanos;
 
     private long rows;
     private boolean isDone;
@@ -169,6 +178,9 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         if (auditRequest != null) {
             auditRequest.tick(now, out);
             advance(auditRequest, now, out);
+        } else if (nextPageNanos != null && now.hasReached(nextPageNanos)) {
+            nextPageNanos = null;
+            requestPage(now, out);
         } else if (pausedUntilNanos != null && now.hasReached(pausedUntilNanos)) {
             pausedUntilNanos = null;
             checkSuspects(Phase.SECOND_CHECK, 0, now, out);
@@ -285,7 +297,12 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
             }
             if (hasLog ? observations.isContradictory() : checkCount >= CHECKS_MAX && !observations.isKeepingUp()) {
                 differing.put(one.getKey(), new DifferingKey(one.getKey(), observations.latestRows()));
-                keys.remove();
+                Map<NodeId, Long> odd = observations.outvoted(Quorums.majorityOf(replicas.size()));
+                odd.forEach(outvoted::putIfAbsent);
+                // The second check may show which replica is the odd one.
+                if (!hasLog || !odd.isEmpty()) {
+                    keys.remove();
+                }
             } else if (hasLog ? observations.areLatestRowsEqual() : observations.isKeepingUp()) {
                 keys.remove();
             }
@@ -296,9 +313,22 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         rows += page.size();
         pageStartExclusive = pageEndInclusive;
         isDone = !comparesRows || pageStartExclusive == null || differing.size() >= DIFFERING_MAX;
-        if (!isDone) {
+        if (!isDone && pagePauseMillis > 0) {
+            nextPageNanos = now.nanosAfterMillis(pagePauseMillis);
+        } else if (!isDone) {
             requestPage(now, out);
         }
+    }
+
+    /// Returns the Raft replicas that have a row for which a majority has one other version. The value is the log index
+    /// at which the replica first reported such a row.
+    public SortedMap<NodeId, Long> outvoted() {
+        return Collections.unmodifiableSortedMap(outvoted);
+    }
+
+    /// Makes the comparison pause after each page.
+    public void limitRate(long millisPerPage) {
+        pagePauseMillis = millisPerPage;
     }
 
     @Override

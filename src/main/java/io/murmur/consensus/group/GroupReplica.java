@@ -3,6 +3,8 @@ package io.murmur.consensus.group;
 import io.murmur.capacity.Usage;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.caller.ReadRun;
+import io.murmur.consensus.group.check.Disputes;
+import io.murmur.consensus.group.check.EntryChecker;
 import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.leader.LeaderTerm;
 import io.murmur.consensus.group.leader.LogTime;
@@ -78,6 +80,8 @@ public final class GroupReplica {
     private final RandomGenerator random;
     private final LocalReplica local;
     private final PatchReader patches;
+    private final EntryChecker checker;
+    private final Disputes disputes;
     private final SizeReports sizes;
     /// The replies of executed writes, as of the last applied entry. They are replicated so that a retry gets the
     /// same reply.
@@ -96,6 +100,10 @@ public final class GroupReplica {
     private @Nullable SnapshotReceiver snapshot;
     /// The state of the current term while this replica is the leader, and otherwise null.
     private @Nullable LeaderTerm leaderTerm;
+
+    /// What this replica has reported about its rows below this applied index may have been affected by a snapshot
+    /// transfer, and says nothing about its current rows.
+    private long comparableIndex;
 
     /// Whether the last call of [#expire] needed a leader and knew of none.
     private boolean hasWantedLeader;
@@ -127,7 +135,12 @@ public final class GroupReplica {
         this.results = state.results().copy();
         this.local = new LocalReplica(raft, engine, rows, state.pageTerm(), settings, random);
         this.patches = new PatchReader(raft, rows, state.pageTerm(), settings.environment(), settings.safeguards());
+        this.checker = new EntryChecker(raft, rows, patches);
+        this.disputes = new Disputes(raft);
         this.sizes = new SizeReports(rows, settings.environment());
+        if (settings.safeguards().has(Safeguard.CHECK_ROWS_BEFORE_APPEND)) {
+            raft.requireChecks(Change::hasChecks);
+        }
         if (state.hasWrongRows()) {
             raft.markRowsWrong();
         }
@@ -236,8 +249,38 @@ public final class GroupReplica {
     }
 
     public void receive(NodeId from, RaftMessage message, GroupStep step) {
+        boolean isWaiting = raft.uncheckedEntry() != null;
         raft.receive(from, message, step);
         advance(step);
+        if (isWaiting || raft.uncheckedEntry() != null) {
+            RaftMessage inner = message instanceof RaftMessage.InEpoch(_, var wrapped) ? wrapped : message;
+            if (inner instanceof RaftMessage.Append append) {
+                checker.readAhead(append.entries(), step);
+            }
+        }
+    }
+
+    /// Handles a follower's refusal of an entry. A leader that a majority has outvoted steps down.
+    public void handleDispute(NodeId from, GroupMessage.Dispute dispute, GroupStep step) {
+        if (disputes.outvotesLeader(from, dispute)) {
+            raft.nameSuccessor(from, step);
+            distrustRows(step);
+        }
+    }
+
+    /// Handles the result of a comparison in which a majority had another version of one of this replica's rows.
+    public void handleOutvoted(GroupMessage.Outvoted outvoted, GroupStep step) {
+        if (isComplete()
+                && !mayHaveRowsAhead()
+                && outvoted.applied() >= comparableIndex
+                && settings.safeguards().has(Safeguard.REPAIR_OUTVOTED_ROWS)) {
+            distrustRows(step);
+        }
+    }
+
+    /// Returns whether an unfinished snapshot transfer may have left rows that are newer than the applied index.
+    private boolean mayHaveRowsAhead() {
+        return patches.pageTerm(appliedTerm) != 0;
     }
 
     /// Returns the witness for a command that the caller on this node is sending now, or null if this replica cannot
@@ -255,6 +298,7 @@ public final class GroupReplica {
     public boolean needsTicks(GroupStep step) {
         return raft.needsTicks(step)
                 || raft.needsSnapshot()
+                || raft.uncheckedEntry() != null
                 || (leaderTerm != null && leaderTerm.needsTicks())
                 || hasToEvict();
     }
@@ -263,7 +307,7 @@ public final class GroupReplica {
     public void tick(GroupStep step) {
         raft.tick(step);
         NodeId leader = raft.leader();
-        if (raft.needsSnapshot() && leader != null) {
+        if (raft.needsSnapshot() && leader != null && (!raft.hasWrongRows() || step.mayReplaceWrongRows())) {
             // Keep a complete snapshot even if the leader has changed. The log continues after it.
             if (snapshot == null || (snapshot.term != raft.term() && !hasSnapshot())) {
                 snapshot = new SnapshotReceiver(raft.term(), random.nextLong(), rows, settings.safeguards(), step);
@@ -355,11 +399,13 @@ public final class GroupReplica {
         if (receiver != null && raft.needsSnapshot() && receiver.term == raft.term()) {
             if (receiver.apply(page, step)) {
                 sizes.withdraw();
+                checker.reset();
                 local.onSnapshotPage(patches.onSnapshotPage(page.end()));
             }
             GroupMessage.SnapshotEnd end = receiver.end();
             if (end != null) {
                 appliedIndex = end.index();
+                comparableIndex = appliedIndex;
                 appliedTerm = end.indexTerm();
                 updateWallMillis(end.wallMillis());
                 results = end.results().copy();
@@ -420,7 +466,7 @@ public final class GroupReplica {
         return leaderTerm != null && leaderTerm.waitsForPage();
     }
 
-    /// Continues the commands and snapshot transfers that were waiting for rows from disk.
+    /// Continues the commands, checks and snapshot transfers that were waiting for rows from disk.
     public void onRowsLoaded(GroupStep step) {
         if (leaderTerm != null) {
             leaderTerm.onRowsLoaded(step);
@@ -543,17 +589,21 @@ public final class GroupReplica {
             leaderTerm.checkTimeouts(step);
             leaderTerm.endBatch(step);
             advance(step);
+        } else if (raft.uncheckedEntry() != null) {
+            advance(step);
         }
     }
 
     /// Brings this replica up to date with its Raft log. Ends or starts a [LeaderTerm] if the role has changed,
     /// applies the newly committed entries, and sends the replies that have become due.
     private void advance(GroupStep step) {
-        try {
-            followLog(step);
-        } catch (WrongBase _) {
-            distrustRows(step);
-        }
+        do {
+            try {
+                followLog(step);
+            } catch (WrongBase _) {
+                distrustRows(step);
+            }
+        } while (checkNextEntry(step));
         local.onApplied(appliedIndex, wallMillis);
         if (leaderTerm != null) {
             leaderTerm.sendDue(appliedIndex, wallMillis, results, step);
@@ -561,11 +611,29 @@ public final class GroupReplica {
         earlyReplies.deliverDue(step);
     }
 
+    /// Checks the entry that this follower is about to append, if there is one. Returns whether it was appended.
+    private boolean checkNextEntry(GroupStep step) {
+        LogEntry entry = raft.uncheckedEntry();
+        if (entry == null || !step.mayWrite()) {
+            return false;
+        }
+        EntryChecker.Verdict verdict = checker.check(entry, appliedIndex, step);
+        if (verdict == EntryChecker.Verdict.WAIT) {
+            return false;
+        } else if (verdict == EntryChecker.Verdict.GIVE_WAY) {
+            distrustRows(step);
+        }
+        boolean isAccepted = verdict != EntryChecker.Verdict.REFUSE;
+        raft.finishCheck(isAccepted, step);
+        return isAccepted;
+    }
+
     /// Stops using the rows until a snapshot has replaced all of them.
     private void distrustRows(GroupStep step) {
         raft.markRowsWrong();
         raft.stepDown(step);
         leave(step);
+        checker.reset();
         // An earlier transfer would continue with only the rows that have changed.
         if (!hasSnapshot()) {
             snapshot = null;
@@ -585,7 +653,12 @@ public final class GroupReplica {
         // Apply nothing while a fetched snapshot waits to be stored. It may be older than the commit index of the
         // local log.
         while (!hasSnapshot() && !raft.hasWrongRows() && appliedIndex < raft.commitIndex()) {
-            apply(raft.entry(appliedIndex + 1), wasLeader || leaderTerm != null, step);
+            LogEntry entry = raft.entry(appliedIndex + 1);
+            if (checker.hasRefused(entry)) {
+                distrustRows(step);
+            } else {
+                apply(entry, wasLeader || leaderTerm != null, step);
+            }
         }
     }
 
@@ -622,6 +695,9 @@ public final class GroupReplica {
         sizes.onApplied(change.items(), isComplete());
         change.results().forEach(result -> results.add(result, index));
         updateWallMillis(change.timeAfter(wallMillis));
+        if (mayHaveRowsAhead()) {
+            comparableIndex = index;
+        }
         appliedIndex = index;
         appliedTerm = entry.term();
     }

@@ -70,6 +70,16 @@ public sealed interface RaftMessage extends Message {
         public Append {
             entries = List.copyOf(entries);
         }
+
+        /// Returns this message without its first `count` entries.
+        Append without(int count) {
+            if (count == 0) {
+                return this;
+            }
+            LogEntry previous = entries.get(count - 1);
+            List<LogEntry> rest = entries.subList(count, entries.size());
+            return new Append(term, previous.index(), previous.term(), rest, commitIndex, heldByAll, round);
+        }
     }
 
     /// The reply to [Append].

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -101,6 +102,9 @@ public final class RaftReplica {
     private boolean isLossAccepted;
 
     private boolean hasWrongRows;
+
+    /// Selects the payloads that a follower's owner must check, see [#requireChecks].
+    private Predicate<Value> needsCheck = _ -> false;
 
     /// The time until which a replica with wrong rows leaves the election to the others. It is set by the first
     /// pre-vote that this replica wins in a recovery.
@@ -420,6 +424,12 @@ public final class RaftReplica {
         hasWrongRows = true;
     }
 
+    /// Asks a follower to start an election at once, because this leader is about to step down. Otherwise all followers
+    /// would campaign at the same time.
+    public void nameSuccessor(NodeId follower, RaftStep step) {
+        sendTo(step, follower, new RaftMessage.TakeOver(state.term()));
+    }
+
     /// Makes this replica a follower, if it is not one.
     public void stepDown(RaftStep step) {
         if (!(role instanceof Role.Follower)) {
@@ -619,6 +629,7 @@ public final class RaftReplica {
         hasWrongRows = false;
         if (role instanceof Role.Follower followerState) {
             followerState.isLeftBehind = false;
+            followerState.unchecked = null;
             // During a recovery, a snapshot can end before this replica's previous checkpoint.
             followerState.matchIndex = replacesLog ? index : Math.max(followerState.matchIndex, index);
             followerState.owesAcknowledgement = true;
@@ -1233,10 +1244,8 @@ public final class RaftReplica {
         long previousIndex = append.previousIndex();
         boolean hasPrevious = previousIndex <= entries.lastIndex();
         if (hasPrevious && !conflictsWithLog(append)) {
-            acceptAppend(append, followerState, step);
-            acceptOutOfOrder(followerState, step);
-            followerState.owesAcknowledgement = true;
-            acknowledge(followerState, step);
+            acceptAppend(append, 0, followerState, step);
+            continueAfterAppend(followerState, step);
         } else if (hasPrevious) {
             sendTo(step, from, RaftMessage.Appended.mismatch(state.term(), lastIndexBeforeTermOf(previousIndex)));
         } else {
@@ -1244,8 +1253,51 @@ public final class RaftReplica {
             if (followerState.outOfOrder.size() < settings.inFlightEntriesMax()) {
                 followerState.outOfOrder.put(previousIndex, append);
             }
-            sendTo(step, from, RaftMessage.Appended.mismatch(state.term(), entries.lastIndex()));
+            if (followerState.unchecked == null) {
+                sendTo(step, from, RaftMessage.Appended.mismatch(state.term(), entries.lastIndex()));
+            }
         }
+    }
+
+    /// Accepts the buffered messages that fit now, and acknowledges them unless the owner has to check an entry first.
+    private void continueAfterAppend(Role.Follower followerState, RaftStep step) {
+        acceptOutOfOrder(followerState, step);
+        followerState.owesAcknowledgement = true;
+        if (followerState.unchecked == null) {
+            acknowledge(followerState, step);
+        }
+    }
+
+    /// Makes a follower stop before each new, uncommitted entry whose payload `selector` accepts. The owner must then
+    /// take the [#uncheckedEntry], and call [#finishCheck].
+    public void requireChecks(Predicate<Value> selector) {
+        needsCheck = selector;
+    }
+
+    /// Returns the entry that waits for the owner's check, or null. The log matches the leader's up to that entry.
+    public @Nullable LogEntry uncheckedEntry() {
+        return role instanceof Role.Follower followerState && followerState.unchecked != null
+                ? followerState.unchecked.entries().getFirst()
+                : null;
+    }
+
+    /// Appends the [#uncheckedEntry], or drops it with the rest of its message. Dropping is as safe as the loss of that
+    /// message, and the leader will send it again.
+    public void finishCheck(boolean isAccepted, RaftStep step) {
+        Role.Follower followerState = (Role.Follower) role;
+        RaftMessage.Append append = Objects.requireNonNull(followerState.unchecked);
+        followerState.unchecked = null;
+        if (isAccepted) {
+            acceptAppend(append, 1, followerState, step);
+            continueAfterAppend(followerState, step);
+        } else {
+            acknowledge(followerState, step);
+        }
+    }
+
+    /// Returns whether the selected nodes are a majority of the group.
+    public boolean isMajority(Predicate<NodeId> isCounted) {
+        return replicas.isMajority(isCounted);
     }
 
     /// Returns whether this replica must ignore entries until a snapshot has replaced its wrong rows. It can neither
@@ -1258,10 +1310,12 @@ public final class RaftReplica {
 
     /// Accepts the buffered messages whose preceding entries have arrived.
     private void acceptOutOfOrder(Role.Follower followerState, RaftStep step) {
-        while (!followerState.outOfOrder.isEmpty() && followerState.outOfOrder.firstKey() <= entries.lastIndex()) {
+        while (followerState.unchecked == null
+                && !followerState.outOfOrder.isEmpty()
+                && followerState.outOfOrder.firstKey() <= entries.lastIndex()) {
             RaftMessage.Append next = followerState.outOfOrder.pollFirstEntry().getValue();
             if (!conflictsWithLog(next)) {
-                acceptAppend(next, followerState, step);
+                acceptAppend(next, 0, followerState, step);
             }
         }
     }
@@ -1272,16 +1326,31 @@ public final class RaftReplica {
         return previousIndex > entries.baseIndex() && entries.termAt(previousIndex) != append.previousTerm();
     }
 
-    private void acceptAppend(RaftMessage.Append append, Role.Follower followerState, RaftStep step) {
+    /// Appends the entries of a message up to the first one that the owner has yet to check.
+    ///
+    /// @param checkedCount the number of leading entries that the owner has accepted
+    private void acceptAppend(RaftMessage.Append append, int checkedCount, Role.Follower followerState, RaftStep step) {
         Invariant.check(state.isMember(), "a learner must not accept entries");
         Invariant.check(append.term() == state.term(), "only the leader of the current term may add entries");
-        appendMissing(append.entries(), step);
+        List<LogEntry> sent = append.entries();
+        int count = checkedCount;
+        while (count < sent.size() && !mustBeChecked(sent.get(count), append.commitIndex())) {
+            count++;
+        }
+        if (count < sent.size()) {
+            followerState.unchecked = append.without(count);
+        }
+        appendMissing(sent.subList(0, count), step);
         followerState.isLeftBehind = false;
         followerState.heldByAll = append.heldByAll();
-        followerState.matchIndex = Math.max(
-                followerState.matchIndex,
-                append.previousIndex() + append.entries().size());
+        followerState.matchIndex = Math.max(followerState.matchIndex, append.previousIndex() + count);
         commitIndex = Math.max(commitIndex, Math.min(append.commitIndex(), followerState.matchIndex));
+    }
+
+    private boolean mustBeChecked(LogEntry entry, long leaderCommitIndex) {
+        return needsCheck.test(entry.payload())
+                && entry.index() > Math.max(commitIndex, leaderCommitIndex)
+                && !(entries.has(entry.index()) && entries.termAt(entry.index()) == entry.term());
     }
 
     /// Tells a leader of an earlier term about the current term, so that it steps down. Otherwise it could continue

@@ -15,6 +15,9 @@ sealed interface Role permits Role.Follower, Role.Candidate, Leader {
         /// Messages that arrived before the entries that precede them, by their `previousIndex`.
         final TreeMap<Long, RaftMessage.Append> outOfOrder = new TreeMap<>();
 
+        /// The rest of a message, whose first entry waits for the owner's check. Null if no entry waits.
+        RaftMessage.@Nullable Append unchecked;
+
         /// The value of a time field whose event has not happened.
         static final long NEVER = Long.MIN_VALUE;
 

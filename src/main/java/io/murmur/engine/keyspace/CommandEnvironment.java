@@ -138,6 +138,11 @@ public interface CommandEnvironment {
         return false;
     }
 
+    /// Returns whether all nodes check the rows on which an entry is based, and repair rows that a majority outvotes.
+    default boolean mayCheckRows() {
+        return false;
+    }
+
     /// Records that a replica has applied or skipped a patch of a row.
     default void recordPatch(boolean isApplied) {}
 

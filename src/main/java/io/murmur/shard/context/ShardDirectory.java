@@ -1,5 +1,6 @@
 package io.murmur.shard.context;
 
+import io.murmur.storage.ReplacedRows;
 import io.murmur.storage.log.Log;
 import io.murmur.storage.log.LogSettings;
 import io.murmur.storage.rows.RocksRows;
@@ -47,5 +48,10 @@ public record ShardDirectory(Path path, int tablesMax) implements ShardDisk {
     @Override
     public boolean hasSetAside() {
         return Files.exists(RowFiles.setAsidePath(path));
+    }
+
+    @Override
+    public ReplacedRows replacedRows() {
+        return new ReplacedRows(path.resolve(RowFiles.REPLACED));
     }
 }

@@ -1,11 +1,13 @@
 package io.murmur.shard.context;
 
+import io.murmur.storage.ReplacedRows;
 import io.murmur.storage.log.Log;
 import io.murmur.storage.log.LogSettings;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /// The storage for a shard's log and rows. A node uses [ShardDirectory], and the simulator has an implementation in
 /// memory.
@@ -26,6 +28,11 @@ public interface ShardDisk {
     /// Moves the files, which must be closed, to the directory [RowFiles#setAsidePath]. The move is durable when this
     /// method returns.
     void setAside() throws IOException;
+
+    /// Returns the copies of rows that repairs have replaced, or null if this disk cannot keep any.
+    default @Nullable ReplacedRows replacedRows() {
+        return null;
+    }
 
     /// Returns whether files that [#setAside] has moved still exist.
     boolean hasSetAside();

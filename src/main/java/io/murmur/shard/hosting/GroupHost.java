@@ -214,6 +214,11 @@ public final class GroupHost {
         }
     }
 
+    /// Keeps a copy of the rows of the last checkpoint, and then runs `onDone`. See [RowKeeper].
+    public void keepRows(Runnable onDone) {
+        shared.files().keeper().keep(onDone);
+    }
+
     /// Returns whether these rows are being read from disk.
     public boolean isLoading(WantedRows wanted) {
         return loading.contains(wanted);

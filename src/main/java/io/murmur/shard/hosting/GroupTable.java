@@ -44,6 +44,7 @@ public final class GroupTable {
     private static final int WAKES_AFTER_EXCESS = 30;
 
     public final Audits audits;
+    public final RegularComparisons comparisons;
     public final HostedCoordinator transactions;
     public final HostedLocalReads localReads;
 
@@ -98,6 +99,8 @@ public final class GroupTable {
                 shared.batch(),
                 group -> protocols.of(group).kind() == GroupProtocol.RAFT,
                 shared.thread().nanos());
+        this.comparisons = new RegularComparisons(
+                peers, shared.batch(), hosted, shared.thread().nanos());
         this.localReads = new HostedLocalReads(dependencies.clients(), shared, this, forwarder, isDamaged);
         this.transactions = new HostedCoordinator(dependencies, shared, this, caller, counts);
         this.replies = new ReplyRouter(localReads, transactions);
@@ -269,7 +272,10 @@ public final class GroupTable {
                     calledGroup.receive(item.from(), reply);
                 }
             }
-            case GroupMessage.ToAuditor reply -> audits.receive(item.group(), item.from(), reply);
+            case GroupMessage.ToAuditor reply -> {
+                audits.receive(item.group(), item.from(), reply);
+                comparisons.receive(item.group(), item.from(), reply);
+            }
             case GroupMessage.InDoubt doubt -> transactions.touch().receive(doubt);
             case Message other -> {
                 GroupHost host = hosted.get(item.group());

@@ -146,6 +146,23 @@ public interface HostedGroup {
     /// Notifies the replica that the recovery with the surviving nodes `survivors` has filled this node.
     void recovered(Set<NodeId> survivors);
 
+    // Regular comparisons.
+
+    /// Returns whether [RegularComparisons] covers this group.
+    default boolean isComparedRegularly() {
+        return false;
+    }
+
+    /// Returns whether this replica has become the leader or begun to send a snapshot since the last call.
+    default boolean takeComparisonRequest() {
+        return false;
+    }
+
+    /// Notifies the replica that its node has compared the group.
+    ///
+    /// @param hasLastingDifference whether the replicas differ, and no repair has changed that
+    default void onCompared(boolean hasLastingDifference) {}
+
     // Reports for operators.
 
     /// Returns the replica's log position, condition and leader, which an audit compares with those of other

@@ -48,6 +48,7 @@ public final class ShardFiles {
     private final Protocols protocols;
     private final Owner owner;
     private final LogProgress progress;
+    private final RowKeeper keeper;
     private ShardSettings settings;
     private Supplier<FreeSpace> currentFreeSpace = () -> FreeSpace.ENOUGH;
 
@@ -94,6 +95,7 @@ public final class ShardFiles {
         StoredShard found = open(settings, peers.replicas(), dependencies.disk());
         this.opened = CompletableFuture.completedFuture(found);
         this.progress = new LogProgress(found.rows, found.log);
+        this.keeper = new RowKeeper(thread, this, dependencies.background());
         switchTo(found);
     }
 
@@ -158,6 +160,10 @@ public final class ShardFiles {
 
     public Decisions decisions() {
         return decisions;
+    }
+
+    public RowKeeper keeper() {
+        return keeper;
     }
 
     RowCache cache() {

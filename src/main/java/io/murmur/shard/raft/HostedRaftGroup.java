@@ -44,6 +44,14 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     private static final int CAMPAIGN_AFTER_TICKS = 4;
     private static final int URGE_EVERY_TICKS = 9;
 
+    /// The steps by which wrong rows are copied before a snapshot replaces them.
+    private enum Keeping {
+        NOT_BEGUN,
+        IN_CHECKPOINT,
+        COPYING,
+        DONE
+    }
+
     private final GroupHost host;
     private final ShardView view;
     private final GroupReplica replica;
@@ -66,6 +74,10 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     private boolean isExpiryStuck;
 
     private boolean isRemoved;
+    private Keeping keeping = Keeping.NOT_BEGUN;
+
+    /// The last term for which this replica has requested a comparison as the leader, or 0 to request another one.
+    private long comparedTerm;
 
     HostedRaftGroup(
             GroupHost host,
@@ -101,7 +113,12 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
             case GroupMessage.Submit submit -> replica.submit(submit, this);
             case GroupMessage.EarlyReply reply -> replica.receiveEarlyReply(from, reply, this);
             case GroupMessage.AskLeader _ -> replica.handleLeaderQuery(from, this);
-            case GroupMessage.AskRows request -> replica.handleSnapshotRequest(from, request, this);
+            case GroupMessage.Dispute dispute -> replica.handleDispute(from, dispute, this);
+            case GroupMessage.Outvoted outvoted -> replica.handleOutvoted(outvoted, this);
+            case GroupMessage.AskRows request -> {
+                comparedTerm = request.appliedPage() == 0 ? 0 : comparedTerm;
+                replica.handleSnapshotRequest(from, request, this);
+            }
             case GroupMessage.Page page -> {
                 long bytes = bytesOf(page);
                 if (replica.log().isBeingCopied() || limitsRepairs()) {
@@ -238,6 +255,12 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
             }
         }
         replica.endBatch(this);
+        if (replica.log().uncheckedEntry() != null) {
+            host.resumeWhenRecordHasSpace();
+        }
+        if (keeping == Keeping.DONE && !replica.log().hasWrongRows()) {
+            keeping = Keeping.NOT_BEGUN;
+        }
         observer.observe(replica.hasSnapshot(), now().nanos());
         observer.observeLoss(replica.lossTerm());
     }
@@ -347,7 +370,34 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     @Override
     public boolean needsFlush() {
-        return replica.hasSnapshot();
+        return replica.hasSnapshot() || mustKeepRows();
+    }
+
+    private boolean mustKeepRows() {
+        return replica.log().hasWrongRows() && keeping == Keeping.NOT_BEGUN;
+    }
+
+    @Override
+    public boolean mayReplaceWrongRows() {
+        return keeping == Keeping.DONE;
+    }
+
+    @Override
+    public boolean isComparedRegularly() {
+        return host.environment().mayCheckRows();
+    }
+
+    @Override
+    public boolean takeComparisonRequest() {
+        boolean isRequested =
+                replica.isLeader() && comparedTerm != replica.log().term();
+        comparedTerm = isRequested ? replica.log().term() : comparedTerm;
+        return isRequested;
+    }
+
+    @Override
+    public void onCompared(boolean hasLastingDifference) {
+        observer.onCompared(hasLastingDifference);
     }
 
     @Override
@@ -362,11 +412,16 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
         Checkpoint state = replica.state();
         checkpointIndex = state.index();
         isSnapshotInCheckpoint = replica.hasSnapshot();
+        keeping = mustKeepRows() ? Keeping.IN_CHECKPOINT : keeping;
         return state::writeTo;
     }
 
     @Override
     public void endCheckpoint() {
+        if (keeping == Keeping.IN_CHECKPOINT) {
+            keeping = Keeping.COPYING;
+            host.keepRows(() -> keeping = Keeping.DONE);
+        }
         // If a snapshot arrived during this checkpoint, the next checkpoint contains it and installs it.
         if (!isRemoved && (isSnapshotInCheckpoint || !replica.hasSnapshot())) {
             replica.onCheckpointStored(checkpointIndex, this);

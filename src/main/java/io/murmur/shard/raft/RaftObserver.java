@@ -75,6 +75,9 @@ final class RaftObserver {
             figures.put(namespace, figuresOf(groups, unwritableGroups.size(), hosted));
             eventsOf(groups.getFirst()).flushIfDue(groups.size() > 1, view.now().nanos());
         });
+        statistics.setDifferingGroups(hosted.values().stream()
+                .filter(ReplicaObserver::hasLastingDifference)
+                .count());
         statistics.publish(new RaftStatistics.View(figures, withoutMajority, !view.takesPart(view.self())));
     }
 
@@ -125,5 +128,9 @@ final class RaftObserver {
 
     void onEarlyReply() {
         statistics.recordEarlyReply();
+    }
+
+    void onWrongRows() {
+        statistics.recordWrongRows();
     }
 }

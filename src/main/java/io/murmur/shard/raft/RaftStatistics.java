@@ -27,6 +27,8 @@ public final class RaftStatistics {
     private volatile LongConsumer syncListener = _ -> {};
     private volatile @Nullable Path logDirectory;
     private final LongAdder earlyReplies = new LongAdder();
+    private final LongAdder wrongRows = new LongAdder();
+    private volatile long differingGroups;
 
     /// Returns the last published state. It is up to about a second old, unless the shard's thread is stuck.
     public View view() {
@@ -53,6 +55,24 @@ public final class RaftStatistics {
     /// Returns the number of early replies that this node's followers have passed to its callers.
     public long earlyReplies() {
         return earlyReplies.sum();
+    }
+
+    public void recordWrongRows() {
+        wrongRows.increment();
+    }
+
+    /// Returns how often a replica on this node has learned that its rows are wrong.
+    public long wrongRows() {
+        return wrongRows.sum();
+    }
+
+    public void setDifferingGroups(long count) {
+        differingGroups = count;
+    }
+
+    /// Returns the number of groups in which this node keeps finding a difference that no majority repairs.
+    public long differingGroups() {
+        return differingGroups;
     }
 
     public void setLogDirectory(Path directory) {

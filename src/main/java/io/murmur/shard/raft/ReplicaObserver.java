@@ -45,6 +45,7 @@ final class ReplicaObserver {
     private boolean isFetching;
     private boolean hasSnapshot;
     private boolean hasWrongRows;
+    private boolean hasLastingDifference;
     private long reportedLossTerm;
 
     ReplicaObserver(GroupId group, RaftReplica raft, RaftObserver observer) {
@@ -78,9 +79,10 @@ final class ReplicaObserver {
             recordCampaign(nowNanos);
         }
         if (raft.hasWrongRows() && !hasWrongRows) {
+            observer.onWrongRows();
             LOG.error(
-                    "The rows of Raft group {} on this node do not match its log. The replica does not lead or answer"
-                            + " reads until it has fetched a snapshot",
+                    "The rows of Raft group {} on this node do not match its log or the other replicas. The replica"
+                            + " does not lead or answer reads until it has fetched a snapshot",
                     group);
         }
         hasWrongRows = raft.hasWrongRows();
@@ -98,6 +100,20 @@ final class ReplicaObserver {
                             + " Keys may be outdated or damaged, and replicas may differ",
                     group);
         }
+    }
+
+    /// Logs an error when comparisons begin to find a difference that no repair removes.
+    void onCompared(boolean differs) {
+        if (differs && !hasLastingDifference) {
+            LOG.error(
+                    "The replicas of Raft group {} differ, and no majority can repair them. Run bin/murmur verify",
+                    group);
+        }
+        hasLastingDifference = differs;
+    }
+
+    boolean hasLastingDifference() {
+        return hasLastingDifference;
     }
 
     /// Logs every change of role at debug level. Operators see only the summaries of [RaftEvents].
@@ -155,7 +171,7 @@ final class ReplicaObserver {
         if (raft.isBeingCopied()) {
             return "a plan moves the replica to this node";
         } else if (raft.hasWrongRows()) {
-            return "the rows on this node do not match the log";
+            return "the rows on this node are wrong";
         }
         return raft.isMember()
                 ? "the leader no longer has the log entries that this node missed"

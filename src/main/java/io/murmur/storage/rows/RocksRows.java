@@ -44,6 +44,7 @@ import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractImmutableNativeReference;
+import org.rocksdb.Checkpoint;
 import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LiveFileMetaData;
@@ -645,6 +646,24 @@ public final class RocksRows implements StoredRows {
         closeLock.readLock().lock();
         try {
             return isClosed ? null : reading.get();
+        } finally {
+            closeLock.readLock().unlock();
+        }
+    }
+
+    @Override
+    public void linkTo(Path target) throws IOException {
+        flush();
+        closeLock.readLock().lock();
+        try {
+            if (isClosed) {
+                throw new IOException("the rows are closed");
+            }
+            try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
+                checkpoint.createCheckpoint(target.toString());
+            }
+        } catch (RocksDBException failure) {
+            throw new IOException("rows cannot be copied to " + target + ": " + failure.getMessage(), failure);
         } finally {
             closeLock.readLock().unlock();
         }

@@ -20,6 +20,9 @@ public final class RowFiles {
     public static final String MARKER_FILE = "raft";
     /// The subdirectory of [#PARTITIONS] that holds the rows.
     public static final String ROWS = "rows";
+    /// The subdirectory of [#PARTITIONS] that holds the copies of `ReplacedRows`.
+    public static final String REPLACED = "replaced";
+
     /// The suffix of a damaged directory that was set aside.
     public static final String DAMAGED_SUFFIX = ".damaged";
 

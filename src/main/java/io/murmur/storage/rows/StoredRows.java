@@ -13,6 +13,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.storage.rocks.Reclaimable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -128,6 +129,9 @@ public interface StoredRows extends Reclaimable, AutoCloseable {
 
     /// Makes all written rows durable.
     void flush() throws IOException;
+
+    /// Copies all written rows to a new directory. The table files become hard links.
+    void linkTo(Path target) throws IOException;
 
     /// Returns the files that currently hold rows. Must be called inside [#whileOpen].
     List<RowFiles.Table> tables();

@@ -12,6 +12,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,13 @@ final class ReplicaComparisonTest {
     private ComparedReplicas compare(boolean reads) {
         return replicas.run(
                 new ReplicaComparison(new GroupId(7), true, replicas.nodes, reads, new TreeSet<>(), replicas.numbers));
+    }
+
+    private Set<NodeId> outvoted() {
+        var comparison =
+                new ReplicaComparison(new GroupId(7), true, replicas.nodes, true, new TreeSet<>(), replicas.numbers);
+        replicas.run(comparison);
+        return comparison.outvoted().keySet();
     }
 
     private static List<String> keysOf(ComparedReplicas found) {
@@ -111,6 +119,23 @@ final class ReplicaComparisonTest {
         assertEquals(List.of(), compare(true).differing());
         last.put(5, "key5", "wrong");
         assertEquals(List.of("key5"), keysOf(compare(true)));
+        assertEquals(Set.of(last.node), outvoted());
+    }
+
+    @Test
+    void outvotesALeaderThatLacksARow() {
+        first.rows.remove(Key.of("key3"));
+        assertEquals(Set.of(first.node), outvoted());
+    }
+
+    @Test
+    void outvotesNobodyIfNoVersionHasAMajority() {
+        first.put(4, "key4", "one");
+        last.put(4, "key4", "other");
+        assertEquals(Set.of(), outvoted());
+
+        last.isSilent = true;
+        assertEquals(Set.of(), outvoted());
     }
 
     @Test

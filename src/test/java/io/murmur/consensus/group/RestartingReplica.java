@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
 /// checkpoints. A checkpoint discards all applied entries.
 final class RestartingReplica implements GroupStep, CommandEnvironment {
 
-    private static final List<NodeId> NODES =
-            LongStream.rangeClosed(1, 3).mapToObj(NodeId::new).toList();
     private static final Engine ENGINE = new Engine(1 << 20);
     private static final long ROUND_NANOS = 20_000_000;
     private static final int ROUNDS = 100;
@@ -48,6 +46,7 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
     private record Received(NodeId from, Message message) {}
 
     private final NodeId node;
+    private final List<NodeId> nodes;
     private final List<RestartingReplica> all;
     private final Safeguards safeguards;
     private final SplittableRandom random;
@@ -63,13 +62,15 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
     GroupReplica replica;
     boolean isUp = true;
     boolean mayPatchRows = true;
+    boolean mayCheckRows;
     boolean storesSnapshots = true;
     boolean syncsAsLeader = true;
 
     /// The number of further snapshot pages that reach this replica.
     int pagesAllowed = Integer.MAX_VALUE;
 
-    private RestartingReplica(NodeId node, List<RestartingReplica> all, Safeguards safeguards) {
+    private RestartingReplica(NodeId node, List<NodeId> nodes, List<RestartingReplica> all, Safeguards safeguards) {
+        this.nodes = nodes;
         this.node = node;
         this.all = all;
         this.safeguards = safeguards;
@@ -78,8 +79,14 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
     }
 
     static List<RestartingReplica> three(Safeguards safeguards) {
+        return group(3, safeguards);
+    }
+
+    static List<RestartingReplica> group(int count, Safeguards safeguards) {
+        List<NodeId> nodes =
+                LongStream.rangeClosed(1, count).mapToObj(NodeId::new).toList();
         List<RestartingReplica> all = new ArrayList<>();
-        NODES.forEach(node -> all.add(new RestartingReplica(node, all, safeguards)));
+        nodes.forEach(node -> all.add(new RestartingReplica(node, nodes, all, safeguards)));
         return all;
     }
 
@@ -96,7 +103,7 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
         rows = new TreeMap<>(storedRows);
         var settings = new RaftSettings(50, 100, 1 << 20, 100, 0, safeguards);
         return new GroupReplica(
-                new RaftReplica(node, Replicas.first(NODES), log, settings, random.split()),
+                new RaftReplica(node, Replicas.first(nodes), log, settings, random.split()),
                 ENGINE,
                 new MemoryRows(rows),
                 state,
@@ -149,8 +156,13 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
     /// Runs all replicas that are up for two seconds of their time.
     void settle() {
         for (int round = 0; round < ROUNDS; round++) {
-            all.stream().filter(one -> one.isUp).forEach(RestartingReplica::runBatch);
+            all.stream().filter(one -> one.isUp && !one.isLate()).forEach(RestartingReplica::runBatch);
         }
+    }
+
+    /// Makes the replicas of a large group miss some rounds. In exact lockstep, four candidates split the vote forever.
+    private boolean isLate() {
+        return nodes.size() > 3 && random.nextInt(4) == 0;
     }
 
     private void runBatch() {
@@ -179,18 +191,24 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
                 pagesAllowed--;
                 replica.applySnapshotPage(page, this);
             }
+            case GroupMessage.Dispute dispute -> replica.handleDispute(received.from(), dispute, this);
             case GroupMessage.Answered answered -> reply = answered.reply();
             default -> {}
         }
     }
 
     private RestartingReplica on(NodeId other) {
-        return all.get(NODES.indexOf(other));
+        return all.get(nodes.indexOf(other));
     }
 
     @Override
     public boolean mayPatchRows() {
         return mayPatchRows;
+    }
+
+    @Override
+    public boolean mayCheckRows() {
+        return mayCheckRows;
     }
 
     @Override

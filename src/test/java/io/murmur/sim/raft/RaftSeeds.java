@@ -57,6 +57,21 @@ public record RaftSeeds(
                     Map.entry(PatchWorkload.APPLIED, 17_000L),
                     Map.entry(PatchWorkload.INTERRUPTED, 12L)));
 
+    static final RaftSeeds WITH_WRONG_ROWS = new RaftSeeds(
+            Seeds.of(3, 20),
+            seed -> ShardSimulation.runWithWrongRows(seed, Safeguards.ALL),
+            4,
+            Map.ofEntries(
+                    Map.entry(WrongRowWorkload.WRITES, 2_000L),
+                    Map.entry(PatchWorkload.WRONG_ROWS, 40L),
+                    Map.entry(WrongRowWorkload.FOUND, 15L)));
+
+    static final RaftSeeds WITH_ROW_CHECKS = new RaftSeeds(
+            Seeds.of(4, 24),
+            seed -> ShardSimulation.runWithRowChecks(seed, Safeguards.ALL),
+            4,
+            Map.of(ShardSimulation.SNAPSHOTS, 24L));
+
     static final RaftSeeds WITH_BULK_LOADS = new RaftSeeds(
             Seeds.of(1, 6),
             seed -> ShardSimulation.runWithBulkLoads(seed, Safeguards.ALL),

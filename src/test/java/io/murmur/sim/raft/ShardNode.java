@@ -7,6 +7,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.consensus.audit.ComparisonSettings;
 import io.murmur.consensus.commit.CommitMeter;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.Served;
@@ -76,6 +77,8 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     /// Paxos settings with short pages and early purges, so that a run has many of both.
     private static final PaxosSettings PAXOS = new PaxosSettings(40, 300, 4);
 
+    private static final ComparisonSettings COMPARISONS = new ComparisonSettings(4_800, 1L << 30);
+
     private final ShardSimulation simulation;
     private final World world;
     private final SplittableRandom random;
@@ -127,6 +130,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             steward.start();
         }
         starts++;
+        if (simulation.wrongRows != null) {
+            simulation.wrongRows.beforeStart(this);
+        }
         if (simulation.cache != null) {
             simulation.cache.onStart(place);
         }
@@ -168,6 +174,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         try {
             Shard opened = new Shard(disk, settings(threads), supplies);
             opened.catchUpAfterStart();
+            if (simulation.checksRows) {
+                opened.compareRegularly(COMPARISONS);
+            }
             shard = opened;
         } catch (IOException refused) {
             stopped(refused.toString());
@@ -309,6 +318,14 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
                         && Checkpoint.readFrom(new BytesReader(state)).pageTerm() > 0);
     }
 
+    RaftStatistics statistics() {
+        return figures;
+    }
+
+    SimRows storedRows() {
+        return disk.rows();
+    }
+
     /// Returns the rows of a group as of the last checkpoint.
     NavigableMap<Key, Row> rowsOf(GroupId group) {
         return disk.rows().rowsOf(group);
@@ -428,6 +445,11 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             @Override
             public boolean mayPatchRows() {
                 return simulation.hasPatches();
+            }
+
+            @Override
+            public boolean mayCheckRows() {
+                return simulation.checksRows;
             }
 
             @Override

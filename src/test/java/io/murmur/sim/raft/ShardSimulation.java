@@ -70,6 +70,9 @@ final class ShardSimulation {
     /// The time allowed for purges. A purge is postponed by the time for which a replica has been unreachable.
     private static final long PURGES_NANOS = 60_000 * World.MILLI;
 
+    /// The time allowed for comparing all groups and repairing them.
+    private static final long COMPARISONS_NANOS = 30_000 * World.MILLI;
+
     private static final long STEP_NANOS = 50 * World.MILLI;
     private static final int PATCH_CRASHES = 4;
     private static final int WRITE_MILLIS = 2_000;
@@ -112,6 +115,14 @@ final class ShardSimulation {
     @Nullable
     FeedReaderWorkload feedReaders;
 
+    /// Whether entries have checks of rows, and the replicas are compared regularly.
+    boolean checksRows;
+
+    /// The client and the unreliable node of a run with wrong rows, or null.
+    @Nullable
+    WrongRowWorkload wrongRows;
+
+    private boolean hasWrongRows;
     private final long seed;
     private final SplittableRandom random;
     private final List<RaftWorkload> workloads = new ArrayList<>();
@@ -315,6 +326,30 @@ final class ShardSimulation {
         return simulation.run("ShardSimulationTest#keepsGuaranteesWithPatches");
     }
 
+    /// Adds a [WrongRowWorkload]. No disk is lost and no replica moves, because a replica that is filled from a wrong
+    /// leader would give the wrong row a majority.
+    static RaftResult runWithWrongRows(long seed, Safeguards safeguards) {
+        // Every third seed would have moves.
+        ShardSimulation simulation = new ShardSimulation(3 * seed, safeguards, null, false);
+        simulation.checksRows = true;
+        simulation.hasWrongRows = true;
+        simulation.mayLoseDisk = false;
+        return simulation.run("WrongRowSimulationTest#repairsWrongRowsBeforeTheySpread", seed);
+    }
+
+    /// Checks and compares rows while none is wrong. The seeds take turns with plain clients, transactions with change
+    /// feeds, eviction, and bulk loads with interrupted snapshot transfers.
+    static RaftResult runWithRowChecks(long seed, Safeguards safeguards) {
+        CommitProtocol commit = seed % 4 == 1 ? CommitProtocol.TWO_PHASE : null;
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, commit, false);
+        simulation.checksRows = true;
+        simulation.feeds = commit == null ? null : new FeedWorkload(simulation, commit, false);
+        simulation.cache = seed % 4 == 2 ? new EvictionWorkload(simulation) : null;
+        simulation.hasPatches = seed % 4 == 3;
+        simulation.membersPerWrite = seed % 8 == 7 ? 24 : 1;
+        return simulation.run("WrongRowSimulationTest#raisesNoFalseAlarm");
+    }
+
     /// Returns whether all faults have ended.
     boolean isQuiet() {
         return isQuiet;
@@ -363,6 +398,11 @@ final class ShardSimulation {
     }
 
     private RaftResult run(String test) {
+        return run(test, seed);
+    }
+
+    /// @param replaySeed the seed with which `test` repeats this run
+    private RaftResult run(String test, long replaySeed) {
         try {
             begin();
             world.runUntil(FAULTS_NANOS);
@@ -408,6 +448,10 @@ final class ShardSimulation {
                 // Leaders end the open transactions, and then evict their keys.
                 world.runUntil(world.nanos() + 2 * QUIET_NANOS);
             }
+            if (checksRows) {
+                world.runUntil(world.nanos() + (hasWrongRows ? COMPARISONS_NANOS : QUIET_NANOS));
+                judgeAlarms();
+            }
             awaitPurges();
             judge();
             if (feeds != null) {
@@ -416,7 +460,7 @@ final class ShardSimulation {
         } catch (InvariantViolation failed) {
             violations.add(failed.toString());
         }
-        return new RaftResult(seed, test, options.toString(), world.traceHash(), violations, verdicts);
+        return new RaftResult(replaySeed, test, options.toString(), world.traceHash(), violations, verdicts);
     }
 
     private void begin() {
@@ -437,6 +481,13 @@ final class ShardSimulation {
                 if (hasPatches) {
                     patches.put(group, new PatchWorkload(workloads.getLast(), membersPerWrite));
                 }
+            }
+        }
+        if (hasWrongRows) {
+            WrongRowWorkload clients = new WrongRowWorkload(this);
+            wrongRows = clients;
+            for (int i = 0; i < PATCH_CRASHES; i++) {
+                duringFaults(_ -> crash(clients.unreliable));
             }
         }
         for (int i = 0; hasPatches && i < PATCH_CRASHES; i++) {
@@ -542,10 +593,11 @@ final class ShardSimulation {
     }
 
     /// Checks that a majority makes progress while one node is broken: down, paused, or disconnected from any of
-    /// the others. A node that lacks data cannot be part of a majority, so it is chosen as the broken node.
+    /// the others. A node that lacks data or has wrong rows cannot be part of a majority, so it is chosen as the
+    /// broken node.
     private void requireProgressOfMajority() {
         ShardNode outsider = nodes.stream()
-                .filter(ShardNode::lacksData)
+                .filter(node -> node.lacksData() || isUnreliable(node))
                 .findFirst()
                 .orElseGet(() -> nodes.get(random.nextInt(nodes.size())));
         broken = outsider;
@@ -625,6 +677,20 @@ final class ShardSimulation {
         }
     }
 
+    private boolean isUnreliable(ShardNode node) {
+        return wrongRows != null && node.equals(wrongRows.unreliable);
+    }
+
+    private void judgeAlarms() {
+        for (ShardNode node : nodes) {
+            long found = node.statistics().wrongRows();
+            verdicts.add(WrongRowWorkload.FOUND, found);
+            if ((found > 0 && !isUnreliable(node)) || node.statistics().differingGroups() > 0) {
+                violations.add("node " + nodes.indexOf(node) + " has raised a false alarm about rows");
+            }
+        }
+    }
+
     private void awaitPurges() {
         long end = world.nanos() + PURGES_NANOS;
         while (world.nanos() < end
@@ -662,6 +728,9 @@ final class ShardSimulation {
             rows.put(group, copies.getFirst());
         }
         patches.forEach((group, clients) -> clients.judge(Objects.requireNonNull(rows.get(group)), violations::add));
+        if (wrongRows != null) {
+            wrongRows.judge(rows);
+        }
         if (transactions != null) {
             transactions.judge(rows);
         }

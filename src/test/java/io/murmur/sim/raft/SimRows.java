@@ -13,6 +13,8 @@ import io.murmur.leaderless.replica.message.Changes;
 import io.murmur.machine.Key;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.StoredRows;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +96,11 @@ final class SimRows implements StoredRows {
         return table.of(group);
     }
 
+    /// Durably changes a row without the replica's knowledge.
+    void overwrite(GroupId group, Key key, Row row) {
+        apply(true, into -> into.of(group).put(key, row));
+    }
+
     private void apply(boolean isSynced, Consumer<Table> change) {
         writes.add(new Write(isSynced, change));
         change.accept(table);
@@ -144,6 +151,11 @@ final class SimRows implements StoredRows {
 
     void setPace(long nanosPerByte) {
         paceNanosPerByte = nanosPerByte;
+    }
+
+    @Override
+    public void linkTo(Path target) throws IOException {
+        throw new IOException("a simulated disk has no directories");
     }
 
     @Override

@@ -89,6 +89,7 @@ final class LogBatches {
             Workspace workspace, long index, long writer, long writeIndex, boolean isTransaction, GroupStep step) {
         reserve(index);
         feed.add(workspace, isTransaction, step);
+        newest.checks().addReads();
         sizes.add(workspace, newest::itemOf);
         versions.recordChanges(workspace);
         workspace.changes().forEach((key, item) -> addChange(key, item, index, writer, writeIndex));
@@ -107,7 +108,9 @@ final class LogBatches {
     void updateFeed(GroupStep step) {
         long index = raft.lastIndex() + 1;
         reserve(index);
+        newest.checks().beginCommand();
         feed.update(step).changes().forEach((key, item) -> addChange(key, item, index, 0, index));
+        newest.checks().addReads();
     }
 
     private void addChange(Key key, @Nullable Item item, long index, long writer, long writeIndex) {
@@ -134,7 +137,7 @@ final class LogBatches {
     void addBytes(long bytes, GroupStep step) {
         step.addBatchBytes(bytes);
         batchBytes += bytes;
-        if (batchBytes > BATCH_BYTES) {
+        if (batchBytes > BATCH_BYTES || newest.checks().isFull()) {
             endBatch(step);
         }
     }
@@ -163,7 +166,7 @@ final class LogBatches {
     /// Appends the open batch to the log as one entry, and opens an empty batch.
     private void appendBatch(GroupStep step) {
         Change change = new Change(newest.advanceTime(step), batchChanges, batchResults, batchNotices);
-        long index = raft.append(patchWriter.encode(change), step);
+        long index = raft.append(patchWriter.encode(change, newest.checks()::add, newest.checks()::take), step);
         Invariant.check(index == batchIndex, "no other entry may be appended while a batch is open");
         uncommittedEntries.put(index, change);
         writers.endBatch(index);

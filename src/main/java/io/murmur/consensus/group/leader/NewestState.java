@@ -1,5 +1,6 @@
 package io.murmur.consensus.group.leader;
 
+import io.murmur.consensus.group.check.CheckWriter;
 import io.murmur.consensus.group.locks.LockTable;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.message.GroupStep;
@@ -51,6 +52,7 @@ final class NewestState {
     private final GroupSettings settings;
     private final Safeguards safeguards;
     private final RandomGenerator random;
+    private final CheckWriter checks;
 
     /// The overlay on the committed rows: the keys that uncommitted entries or the open batch change.
     private final Map<Key, UncommittedItem> uncommittedItems = new LinkedHashMap<>();
@@ -83,6 +85,12 @@ final class NewestState {
         this.settings = settings;
         this.safeguards = settings.safeguards();
         this.random = random;
+        this.checks = new CheckWriter(raft, settings.environment());
+    }
+
+    /// Returns the checks of the committed rows that commands have read.
+    CheckWriter checks() {
+        return checks;
     }
 
     // Changes.
@@ -116,6 +124,7 @@ final class NewestState {
     ///
     /// @param readsDisk whether the command waits for the disk, instead of throwing [RowOnDisk]
     NewestKeys openKeys(boolean readsDisk, GroupStep step) {
+        checks.beginCommand();
         NewestKeys keys = new NewestKeys(this, settings, readsDisk, step);
         if (!locks.isIdle()) {
             keys.trackReadKeys();
@@ -223,6 +232,12 @@ final class NewestState {
             return latest.item();
         }
         Row row = committedRowOf(key, readsDisk);
+        if (readIndex > 0 && HiddenKeys.isPage(key) && !checks.isFull()) {
+            // The pages below an uncommitted root stay in `OpenTrees`, where a later write uses them without a lookup.
+            checks.add(key, row);
+        } else {
+            checks.onRead(key, row);
+        }
         if (row != null && isAheadOfLog(row)) {
             // The row is from an unfinished snapshot transfer. After a recovery, its index can be beyond the log.
             dependOn(Math.min(row.index(), inheritedIndex));

@@ -54,6 +54,8 @@ public final class GroupFormat {
     private static final int DECIDED = 21;
     private static final int ANSWERED_WITH_INDEX = 22;
     private static final int EARLY_REPLY = 23;
+    private static final int DISPUTE = 171;
+    private static final int OUTVOTED = 172;
 
     // Flag bits of Submit and Declined.
     private static final int MAY_HAVE_RUN = 1;
@@ -105,6 +107,11 @@ public final class GroupFormat {
                 header.writeTo(out.u8(IN_DOUBT));
                 out.u8(isBlocked ? 1 : 0);
             }
+            case GroupMessage.Dispute(var term, var index, var versions) -> {
+                out.u8(DISPUTE).varint(term).varint(index).varint(versions.size());
+                versions.forEach(version -> out.varint(version.position()).i32(version.checksum()));
+            }
+            case GroupMessage.Outvoted(var applied) -> out.u8(OUTVOTED).varint(applied);
             case AskLeader() -> out.u8(ASK_LEADER);
             case KnownLeader(var leader) -> out.u8(KNOWN_LEADER).i64(leader.bits());
             case GroupMessage.AuditMessage audit -> AuditFormat.write(audit, out.u8(AUDIT));
@@ -288,11 +295,18 @@ public final class GroupFormat {
             case ANNOUNCED -> new GroupMessage.Announced(in.varint(), in.varint(), Notice.read(in));
             case IN_DOUBT -> new GroupMessage.InDoubt(TransactionHeader.readFrom(in), in.u8() != 0);
             case EARLY_REPLY -> readEarlyReply(in);
+            case DISPUTE ->
+                new GroupMessage.Dispute(in.varint(), in.varint(), StepFormat.readList(in, GroupFormat::readVersion));
+            case OUTVOTED -> new GroupMessage.Outvoted(in.varint());
             case ASK_LEADER -> new AskLeader();
             case KNOWN_LEADER -> new KnownLeader(new NodeId(in.i64()));
             case AUDIT -> AuditFormat.read(in);
             default -> readWithAttemptId(messageType, in);
         };
+    }
+
+    private static GroupMessage.RowVersion readVersion(BytesReader in) {
+        return new GroupMessage.RowVersion(in.count(Integer.MAX_VALUE), in.i32());
     }
 
     private static GroupMessage readEarlyReply(BytesReader in) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// | transferring a snapshot | [AskRows] | [Page] |
 /// | comparing replicas | [AskDigests], [AskHeld] | [Digests], [Held] |
 ///
-/// [Woken], [Announced] and [InDoubt] are notifications, and have no reply.
+/// [Woken], [Announced], [InDoubt], [Dispute] and [Outvoted] are notifications, and have no reply.
 public sealed interface GroupMessage extends Message {
 
     /// Identifies one attempt to execute a command.
@@ -226,6 +226,29 @@ public sealed interface GroupMessage extends Message {
     /// @param wallMillis the group's time as of that entry
     /// @param results the logged replies as of that entry
     record SnapshotEnd(long index, long indexTerm, long wallMillis, ResultMemory results) {}
+
+    /// Tells the leader that a follower refuses an entry, because it is based on other rows than the follower has.
+    ///
+    /// @param term the leader's term
+    /// @param versions the follower's versions of the first rows that differ
+    record Dispute(long term, long index, List<RowVersion> versions) implements GroupMessage {
+
+        public static final int VERSIONS_MAX = 32;
+
+        public Dispute {
+            versions = List.copyOf(versions);
+        }
+    }
+
+    /// A follower's version of a row that an entry is based on.
+    ///
+    /// @param position the place of the row's check in the entry
+    record RowVersion(int position, int checksum) {}
+
+    /// Tells a replica that a majority has another version of one of its rows.
+    ///
+    /// @param applied the last entry that the replica had applied when it first reported that row
+    record Outvoted(long applied) implements GroupMessage {}
 
     /// A message for comparing replicas. Each replica replies by itself, whether or not it is the leader.
     sealed interface AuditMessage extends GroupMessage {}

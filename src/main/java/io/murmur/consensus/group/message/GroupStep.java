@@ -53,6 +53,11 @@ public interface GroupStep extends RaftStep {
         return false;
     }
 
+    /// Returns whether wrong rows may be replaced now, because a copy of them has been kept.
+    default boolean mayReplaceWrongRows() {
+        return true;
+    }
+
     /// Returns the monotonic time. Unlike [#now], it advances during the step, for example while a long command runs.
     default long runningNanos() {
         return now().nanos();

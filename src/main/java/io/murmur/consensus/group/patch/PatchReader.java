@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ## Wrong rows
 ///
-/// Any other mismatch proves that the rows are wrong, and causes a [WrongBase]. The replica then needs a snapshot, see
+/// A majority has checked the base before the entry was committed (`consensus/group/check`). So any other mismatch
+/// shows that this replica's rows are wrong, and causes a [WrongBase]. The replica then needs a snapshot, see
 /// [RaftReplica#markRowsWrong].
 public final class PatchReader {
 
@@ -137,7 +138,8 @@ public final class PatchReader {
         return item;
     }
 
-    private boolean isAhead(@Nullable Row row, LogEntry entry) {
+    /// Returns whether an unfinished snapshot transfer may have left a row, or its absence, that includes `entry`.
+    public boolean isAhead(@Nullable Row row, LogEntry entry) {
         return entry.term() <= pageTerm
                 && (row == null || row.index() >= entry.index())
                 && safeguards.has(Safeguard.SKIP_PATCH_BEHIND_SNAPSHOT);

@@ -12,6 +12,8 @@ import io.murmur.machine.LookupTable;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes the batches of a leader, with patches where they are at most half as large as their rows. Not thread-safe.
@@ -59,16 +61,23 @@ public final class PatchWriter {
     }
 
     /// Returns the payload of the log entry for a batch, and begins the next batch.
-    public Value encode(Change batch) {
-        Value payload = environment.mayPatchRows() ? batch.encode(this::write) : batch.encode();
+    ///
+    /// @param checkBase adds the check of a committed base to the entry, or returns false if it has no space
+    /// @param checks returns the encoded checks of the entry
+    public Value encode(Change batch, BiPredicate<Key, Row> checkBase, Supplier<byte[]> checks) {
+        Value payload = batch.encode(
+                environment.mayPatchRows()
+                        ? (key, item, out) -> write(key, item, checkBase, out)
+                        : (_, item, out) -> item.writeTo(out),
+                checks);
         if (uncommittedBases.size() > 0) {
             uncommittedBases = new LookupTable<>();
         }
         return payload;
     }
 
-    private void write(Key key, Item item, BytesWriter out) {
-        RowPatch patch = hasSizeForPatch(item) && !mustStayWhole(key) ? patchFor(key, item) : null;
+    private void write(Key key, Item item, BiPredicate<Key, Row> checkBase, BytesWriter out) {
+        RowPatch patch = hasSizeForPatch(item) && !mustStayWhole(key) ? patchFor(key, item, checkBase) : null;
         if (patch == null) {
             item.writeTo(out);
         } else {
@@ -82,7 +91,7 @@ public final class PatchWriter {
                         && safeguards.has(Safeguard.LOG_TRANSACTION_ROWS_WHOLE));
     }
 
-    private @Nullable RowPatch patchFor(Key key, Item item) {
+    private @Nullable RowPatch patchFor(Key key, Item item, BiPredicate<Key, Row> checkBase) {
         UncommittedBase uncommitted = uncommittedBases.get(key);
         Row base = uncommitted == null ? rows.findIfChanged(key) : uncommitted.row();
         if (base == null || !hasSizeForPatch(base.item())) {
@@ -93,7 +102,10 @@ public final class PatchWriter {
         }
         byte[] bytes = RowPatch.bytesOf(item);
         byte[] difference = search.between(RowPatch.bytesOf(base.item()), bytes, bytes.length / 2);
-        return difference == null ? null : RowPatch.of(base, item, difference);
+        // Even a write that has read nothing depends on the base of its patch.
+        return difference != null && (uncommitted != null || checkBase.test(key, base))
+                ? RowPatch.of(base, item, difference)
+                : null;
     }
 
     private static boolean hasSizeForPatch(Item item) {

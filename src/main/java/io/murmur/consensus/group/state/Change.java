@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The payload of a log entry: the effects of one batch of commands. The log stores these effects, and never the
@@ -25,6 +26,9 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
 
     /// The meaning of an empty payload, such as that of a leader's first entry.
     static final Change EMPTY = new Change(0, Collections.emptyMap(), List.of(), List.of());
+
+    /// The bit of the first byte, which is the sign of the time, that marks a payload with checks of rows at its end.
+    private static final int HAS_CHECKS = 0x80;
 
     /// Encodes the item of one key, either whole or as a patch.
     @FunctionalInterface
@@ -41,10 +45,13 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
 
     /// Encodes this change with whole items.
     public Value encode() {
-        return encode((_, item, out) -> item.writeTo(out));
+        return encode((_, item, out) -> item.writeTo(out), () -> new byte[0]);
     }
 
-    public Value encode(ItemWriter writer) {
+    /// Encodes this change as a log entry.
+    ///
+    /// @param checks returns the checks of the rows that the entry is based on, once its items have been written
+    public Value encode(ItemWriter writer, Supplier<byte[]> checks) {
         BytesWriter out = new BytesWriter(256).i64(wallMillis).varint(items.size());
         items.forEach((key, item) -> {
             out.bytes(key.bytes());
@@ -61,7 +68,24 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
         if (!notices.isEmpty()) {
             Notice.write(notices, out);
         }
-        return Value.ofOwned(out.toByteArray());
+        byte[] checkBytes = checks.get();
+        if (checkBytes.length == 0) {
+            return Value.ofOwned(out.toByteArray());
+        }
+        byte[] payload = out.raw(checkBytes).i32(checkBytes.length).toByteArray();
+        payload[0] = (byte) (payload[0] | HAS_CHECKS);
+        return Value.ofOwned(payload);
+    }
+
+    public static boolean hasChecks(Value payload) {
+        return payload.length() > 0 && (payload.bytes()[0] & HAS_CHECKS) != 0;
+    }
+
+    /// Returns a reader of the checks of a payload that [has some][#hasChecks].
+    public static BytesReader checksOf(Value payload) {
+        int end = payload.length() - Integer.BYTES;
+        int length = new BytesReader(payload.bytes(), end, Integer.BYTES).i32();
+        return new BytesReader(payload.bytes(), end - length, length);
     }
 
     /// Returns the group's time after this entry. An entry with an empty payload has no time, and leaves it at
@@ -72,7 +96,7 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
 
     /// Decodes only the time of a payload. Returns 0 for an empty payload.
     public static long wallMillisOf(Value payload) {
-        return payload.length() == 0 ? 0 : new BytesReader(payload.bytes()).i64();
+        return payload.length() == 0 ? 0 : new BytesReader(payload.bytes()).i64() & Long.MAX_VALUE;
     }
 
     /// Decodes a change that has only whole items. A log entry may have patches, and needs a `PatchReader`.
@@ -85,8 +109,9 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
         if (payload.length() == 0) {
             return EMPTY;
         }
-        BytesReader in = new BytesReader(payload.bytes());
-        long wallMillis = in.i64();
+        int checkBytes = hasChecks(payload) ? checksOf(payload).remaining() + Integer.BYTES : 0;
+        BytesReader in = new BytesReader(payload.bytes(), 0, payload.length() - checkBytes);
+        long wallMillis = in.i64() & Long.MAX_VALUE;
         int count = in.count(in.remaining());
         Map<Key, @Nullable Item> items = LinkedHashMap.newLinkedHashMap(count);
         for (int i = 0; i < count; i++) {

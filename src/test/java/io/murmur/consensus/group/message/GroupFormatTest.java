@@ -9,6 +9,7 @@ import io.murmur.consensus.raft.Witness;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Reply;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Bytes that `src/main/java/io/murmur/consensus/FORMATS.md` describes. Nodes of different releases must agree on them.
@@ -37,5 +38,20 @@ final class GroupFormatTest {
                 "1706010a" + "16" + "00000000000000ab020301" + "010000000000000007" + "64040509",
                 HexFormat.of().formatHex(out.toByteArray()));
         assertEquals(early, GroupFormat.read(new BytesReader(out.toByteArray())));
+    }
+
+    @Test
+    void keepsBinaryFormatOfVerdictsAboutRows() {
+        assertFormat(
+                "ab060a01" + "020000002a",
+                new GroupMessage.Dispute(6, 10, List.of(new GroupMessage.RowVersion(2, 42))));
+        assertFormat("ac0a", new GroupMessage.Outvoted(10));
+    }
+
+    private static void assertFormat(String hex, GroupMessage message) {
+        BytesWriter out = new BytesWriter(32);
+        GroupFormat.write(message, out);
+        assertEquals(hex, HexFormat.of().formatHex(out.toByteArray()));
+        assertEquals(message, GroupFormat.read(new BytesReader(out.toByteArray())));
     }
 }

@@ -37,7 +37,9 @@ class PatchWriterTest {
         Map<Key, @Nullable Item> items = new TreeMap<>();
         items.put(key, Item.text((VALUE + "1").getBytes(US_ASCII)));
         Change batch = new Change(1, items, List.of(), List.of());
-        return new PatchWriter(rows, WITH_PATCHES, safeguards).encode(batch).length();
+        return new PatchWriter(rows, WITH_PATCHES, safeguards)
+                .encode(batch, (_, _) -> true, () -> new byte[0])
+                .length();
     }
 
     /// A new leader that skipped the patch could lose a lock on a key that an earlier transaction had locked too.

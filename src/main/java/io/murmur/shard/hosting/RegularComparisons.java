@@ -1,0 +1,176 @@
+package io.murmur.shard.hosting;
+
+import io.murmur.consensus.audit.ComparedReplicas;
+import io.murmur.consensus.audit.ComparisonSchedule;
+import io.murmur.consensus.audit.ComparisonSettings;
+import io.murmur.consensus.audit.ReplicaComparison;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.dialogue.DialogueTable;
+import io.murmur.machine.dialogue.Quorums;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Compares the replicas of this node's Raft groups when their [ComparisonSchedule]s say so, and has outvoted replicas
+/// repaired. Used only on the shard's thread.
+///
+/// A node compares one group at a time, and requests at most one page per tick and no more than the scrub's rate. So
+/// the cost is the same whether one group or thousands have changed their leader.
+public final class RegularComparisons {
+
+    /// The number of ticks between two searches for groups that are due.
+    private static final int SEARCH_TICKS = 10;
+
+    /// The fractional part of the golden ratio. Its multiples spread the groups evenly over a cycle.
+    private static final double PHASE_STEP = 0.618_033_988_75;
+
+    private static final long MILLIS_PER_SECOND = 1_000;
+
+    private final Peers peers;
+    private final Batch batch;
+    private final Map<GroupId, GroupHost> hosted;
+    private final DialogueTable dialogues;
+    private final Map<GroupId, ComparisonSchedule> schedules = new TreeMap<>();
+    private final ArrayDeque<GroupId> dueGroups = new ArrayDeque<>();
+    private @Nullable ComparisonSettings settings;
+    private @Nullable Running running;
+    private long ticks;
+    private long nextStartNanos;
+
+    private record Running(GroupId group, ReplicaComparison comparison, Outputs<Void> out) {}
+
+    /// @param nanos a clock reading, which distinguishes the request ids of this process from those of earlier ones
+    RegularComparisons(Peers peers, Batch batch, Map<GroupId, GroupHost> hosted, long nanos) {
+        this.peers = peers;
+        this.batch = batch;
+        this.hosted = hosted;
+        this.dialogues = new DialogueTable(DialogueTable.requesterOf(nanos, 1));
+    }
+
+    /// Starts the comparisons, with the cycle and the rate of the scrub.
+    public void start(ComparisonSettings scrub) {
+        settings = scrub;
+        nextStartNanos = peers.now().nanos();
+    }
+
+    /// Must be called about ten times a second.
+    public void tick() {
+        ComparisonSettings scrub = settings;
+        if (scrub == null) {
+            return;
+        }
+        if (ticks++ % SEARCH_TICKS == 0) {
+            findDueGroups(scrub);
+        }
+        long pageMillis = Math.max(1, Rows.PAGE_BYTES * MILLIS_PER_SECOND / scrub.bytesPerSecond());
+        Running current = running;
+        if (current == null) {
+            if (!dueGroups.isEmpty() && peers.now().hasReached(nextStartNanos)) {
+                begin(dueGroups.remove(), pageMillis);
+            }
+        } else if (current.comparison().isDone()) {
+            running = null;
+            nextStartNanos = peers.now().nanosAfterMillis(pageMillis);
+            finish(current.group(), current.comparison());
+        } else {
+            current.comparison().tick(peers.now(), current.out());
+        }
+    }
+
+    private void findDueGroups(ComparisonSettings scrub) {
+        schedules.keySet().retainAll(hosted.keySet());
+        dueGroups.clear();
+        hosted.forEach((group, host) -> {
+            if (host.group().isComparedRegularly()) {
+                ComparisonSchedule schedule = schedules.computeIfAbsent(
+                        group,
+                        _ -> new ComparisonSchedule(scrub.cycleMillis(), group.number() * PHASE_STEP % 1, peers.now()));
+                if (running == null || !running.group().equals(group)) {
+                    queueIfDue(host, schedule);
+                }
+            }
+        });
+    }
+
+    private void queueIfDue(GroupHost host, ComparisonSchedule schedule) {
+        if (host.group().takeComparisonRequest()) {
+            schedule.request(peers.now());
+        }
+        if (!schedule.isDue(peers.now()) || !peers.reachesMajority(host.id())) {
+            return;
+        } else if (!isResponsibleFor(host) && !schedule.hasDifference()) {
+            schedule.skip(peers.now());
+        } else if (schedule.isUrgent()) {
+            dueGroups.addFirst(host.id());
+        } else {
+            dueGroups.addLast(host.id());
+        }
+    }
+
+    /// The leader compares a group. An idle group may have none, and is then compared by its first reachable voter.
+    private boolean isResponsibleFor(GroupHost host) {
+        NodeId leader = host.group().knownLeader();
+        return (leader != null && peers.isReachable(leader))
+                ? leader.equals(peers.self())
+                : peers.votersOf(host.id()).stream()
+                        .filter(peers::isReachable)
+                        .limit(1)
+                        .anyMatch(peers.self()::equals);
+    }
+
+    private void begin(GroupId group, long pageMillis) {
+        List<NodeId> voters = peers.votersOf(group);
+        if (voters.size() > 1) {
+            Set<NodeId> skipped = new TreeSet<>(voters);
+            skipped.removeIf(peers::isReachable);
+            ReplicaComparison comparison = new ReplicaComparison(group, true, voters, true, skipped, dialogues.open());
+            comparison.limitRate(pageMillis);
+            running = new Running(
+                    group, comparison, (node, message, _) -> batch.send(group, node, (GroupMessage) message));
+            comparison.begin(peers.now(), running.out());
+        } else {
+            Objects.requireNonNull(schedules.get(group)).skip(peers.now());
+        }
+    }
+
+    void receive(GroupId group, NodeId from, GroupMessage.ToAuditor answer) {
+        if (running != null && running.group().equals(group)) {
+            running.comparison().onReply(from, answer, peers.now(), running.out());
+        }
+    }
+
+    private void finish(GroupId group, ReplicaComparison comparison) {
+        ComparisonSchedule schedule = schedules.get(group);
+        GroupHost host = hosted.get(group);
+        if (schedule != null && host != null) {
+            ComparedReplicas result = comparison.report();
+            SortedMap<NodeId, Long> outvoted = comparison.outvoted();
+            if (leavesMajority(result, outvoted.keySet())) {
+                outvoted.forEach((node, applied) -> batch.send(group, node, new GroupMessage.Outvoted(applied)));
+            }
+            schedule.onCompared(result, peers.now());
+            host.group().onCompared(schedule.hasLastingDifference());
+        }
+    }
+
+    /// Returns whether a majority can elect a leader and refill the outvoted replicas. If most replicas have some wrong
+    /// row, a repair would only copy one of them.
+    private boolean leavesMajority(ComparedReplicas result, Set<NodeId> outvoted) {
+        List<NodeId> voters = peers.votersOf(result.group());
+        long intactCount = voters.stream()
+                .filter(node -> result.replicas().containsKey(node) && !outvoted.contains(node))
+                .filter(node -> result.stateOf(node) == ComparedReplicas.State.COMPARED)
+                .count();
+        return intactCount >= Quorums.majorityOf(voters.size());
+    }
+}

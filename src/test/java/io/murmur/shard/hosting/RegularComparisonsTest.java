@@ -1,0 +1,57 @@
+package io.murmur.shard.hosting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.consensus.audit.ComparisonSettings;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import io.murmur.shard.ThreeShards;
+import io.murmur.storage.Directories;
+import io.murmur.storage.rows.RocksRows;
+import io.murmur.storage.rows.RowFiles;
+import io.murmur.storage.rows.StoredRows;
+import io.murmur.testing.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests the repair of a row that no client writes, on three nodes with real files.
+final class RegularComparisonsTest {
+
+    private static final int PARTITION = 1;
+    private static final Key KEY = Key.of("k");
+    private static final Item WRONG = Item.text(Value.of("wrong").bytes());
+
+    @Test
+    void repairsTheOddReplicaAndKeepsItsRows(@TempDir Path folder) throws IOException {
+        try (ThreeShards shards = new ThreeShards(folder)) {
+            shards.mayCheckRows = true;
+            shards.ask(0, PARTITION, 1, "SET", "k", "right").join();
+            shards.spoil(0, PARTITION, KEY, new Row(WRONG, 1));
+            for (int place = 0; place < 3; place++) {
+                shards.on(place, shard -> shard.compareRegularly(new ComparisonSettings(1_000, 1L << 30)));
+            }
+            Await.await(
+                    "the replicas are equal",
+                    () -> shards.compare(1, true, PARTITION).getFirst().areAllEqual());
+
+            assertEquals(
+                    Reply.bulk("right"), shards.ask(0, PARTITION, 1, "GET", "k").join());
+            List<Path> copies = Directories.listEntries(shards.folderOf(0).resolve(RowFiles.REPLACED));
+            assertEquals(1, copies.size());
+            try (StoredRows copy = new RocksRows(copies.getFirst(), 1 << 20, 1 << 19)) {
+                assertEquals(
+                        WRONG,
+                        Objects.requireNonNull(copy.find(new GroupId(PARTITION), KEY))
+                                .item());
+            }
+        }
+    }
+}
