@@ -44,6 +44,14 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $value }} partitions are missing a replica after a node was lost. Run bin/murmur plan to see what they are waiting for"
+        - alert: MurmurSecondClusterPossible
+          expr: max by (namespace) (murmur_lone_founders) > 0
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: "a member's configuration names no other member, so it could form a second cluster. Run bin/murmur status for the line to add"
+            runbook: src/docs/operate/recovery.md#the-first-node-lost-its-disk
         - alert: MurmurDiskNearlyFull
           expr: murmur_disk_free_bytes < 2 * murmur_disk_reserve_bytes
           for: 5m

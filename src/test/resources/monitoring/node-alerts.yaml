@@ -15,6 +15,23 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, severity: warning }
             exp_annotations: { summary: a node is down or unreachable. Run bin/murmur status to see which one }
+  - name: a cluster grows from one node, whose configuration is corrected only after an hour
+    interval: 1m
+    input_series:
+      - series: 'murmur_lone_founders{instance="n1"}'
+        values: '1x64 0x10'
+      - series: 'murmur_lone_founders{instance="n2"}'
+        values: '1x64 0x10'
+    alert_rule_test:
+      - { alertname: MurmurSecondClusterPossible, eval_time: 59m }
+      - alertname: MurmurSecondClusterPossible
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: a member's configuration names no other member, so it could form a second cluster. Run bin/murmur status for the line to add
+              runbook: src/docs/operate/recovery.md#the-first-node-lost-its-disk
+      - { alertname: MurmurSecondClusterPossible, eval_time: 66m }
   - name: a pod is removed after its node has left
     interval: 1m
     input_series:

@@ -20,6 +20,7 @@ enum Action {
     WIPE(true),
     WIPE_FOUNDER(true),
     ROLL_BACK(true),
+    START_COPIES(true),
     RESTORE(true),
     RESTORE_ALL(true),
     RECOVER(true),

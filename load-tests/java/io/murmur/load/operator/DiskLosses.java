@@ -5,7 +5,10 @@ import io.murmur.load.scene.FaultInjector;
 import io.murmur.load.scene.NodeFault;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
+import io.murmur.membership.rejoin.ClusterNote;
+import io.murmur.storage.OriginFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +69,7 @@ final class DiskLosses {
     }
 
     /// Wipes and replaces a disk. Half of the time, a service manager starts the empty node before the operator
-    /// acts.
+    /// acts. If the node has a note of its cluster, all other nodes are down at that time.
     private void wipe(int victim, RandomGenerator random) throws IOException {
         int asked = cluster.membersExcept(List.of(victim)).getFirst();
         inspection.awaitWrites(Kind.all(), WRITES);
@@ -74,6 +77,9 @@ final class DiskLosses {
         cluster.wipe(victim);
         ledgers.acceptLossOfOneDisk(inspection.agreed());
         if (random.nextBoolean()) {
+            boolean hasNote = Files.exists(ClusterNote.pathFor(cluster.fleet().dataDirectory(victim)));
+            List<Integer> absent = hasNote ? cluster.membersExcept(List.of(victim)) : List.of();
+            absent.forEach(cluster::kill);
             cluster.start(victim);
             cluster.await(
                     "the empty node answers HTTP",
@@ -81,6 +87,10 @@ final class DiskLosses {
             cluster.pass(FOUNDER_WAIT_MILLIS + TEMPT_MILLIS);
             inspection.readIfServed(victim);
             cluster.kill(victim);
+            for (int node : absent) {
+                cluster.start(node);
+            }
+            cluster.awaitReady(absent);
         }
         cluster.retryUntilSuccess(asked, "plan", "replace", MurmurFleet.name(victim));
         cluster.retryUntilSuccess(asked, "plan", "commit", "--no-watch");
@@ -142,6 +152,8 @@ final class DiskLosses {
             // A thread that is in a system call finishes it before it stops.
             Pause.millis(200);
             Folders.copy(cluster.fleet().dataDirectory(node), snapshot);
+            // A snapshot of a volume cannot be told from the original, unlike this copy of its files.
+            Files.deleteIfExists(snapshot.resolve(OriginFile.NAME));
         } finally {
             hittable.end(NodeFault.PAUSED, Set.of(node));
         }

@@ -163,6 +163,7 @@ final class OperatorDrill implements AutoCloseable {
             case WIPE -> losses.wipeOther(random);
             case WIPE_FOUNDER -> losses.wipeFounder(random);
             case ROLL_BACK -> losses.rollBack(random);
+            case START_COPIES -> new CopiedDisks(cluster, writers, inspection).startCopies(random);
             case RESTORE -> losses.restoreOne(random);
             case RESTORE_ALL -> losses.restoreAll(random);
             case RECOVER -> losses.loseMajority(random, _ -> {});

@@ -120,6 +120,10 @@ public enum Safeguard {
     /// After its start, a node's replicas serve only when another member has confirmed that no other process runs
     /// as the same node. Protects: identity.
     CONFIRM_START,
+
+    /// A node that starts on a copy of its data directory needs the confirmation of every member, since a single
+    /// member may be an old copy too. Protects: identity, durability.
+    COPY_NEEDS_ALL_MEMBERS,
     /// A member's silence counts only while this node sends it heartbeats. Protects: identity, because a copy would
     /// pass for the restart of a member that is merely not watched.
     SILENCE_NEEDS_PROBES,
@@ -222,6 +226,10 @@ public enum Safeguard {
     /// A node that could form a cluster by itself first waits for messages from a cluster that already has its
     /// name. It stops if such a message arrives later. Protects: identity.
     FOUNDER_WAITS_FOR_MEMBERS,
+
+    /// A node that remembers a cluster with other members forms no cluster by itself, however long they are silent.
+    /// Protects: identity.
+    FORMER_MEMBER_FORMS_NO_CLUSTER,
     /// A gossip report about a node is adopted only if it is newer than the known report.
     NEWEST_REPORT_WINS,
     /// A node that receives a gossip report from one of its earlier processes continues with a higher version.

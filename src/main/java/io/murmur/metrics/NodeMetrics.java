@@ -289,6 +289,11 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.bytesGauge("murmur.disk.set.aside", "Bytes from before this node was declared lost", bytes);
     }
 
+    /// Registers the number of members that could form a second cluster.
+    public void bindLoneFounders(DoubleSupplier count) {
+        bindings.gauge("murmur.lone.founders", "Members whose configuration names no other member", count);
+    }
+
     /// Registers the number of change feeds, and the ages of the backups and of the last rehearsal.
     public void bindBackups(Supplier<Backups> source) {
         backups = new BackupMetrics(registry, source);

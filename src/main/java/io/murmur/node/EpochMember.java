@@ -87,6 +87,7 @@ final class EpochMember implements EpochHost.Member {
     @Override
     public void applyEpoch(FormedCluster nextEpoch) throws IOException, BadSettings {
         NodeId self = context.self();
+        context.opened().note().update(self, nextEpoch);
         // This node is not a member in the new epoch.
         if (nextEpoch.nameOf(self) == null) {
             context.actors().applyEpoch(nextEpoch);

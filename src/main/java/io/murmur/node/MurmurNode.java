@@ -152,8 +152,7 @@ public final class MurmurNode implements AutoCloseable {
                         self,
                         openDirectory.oldData().lostNodes(),
                         this::restart));
-        this.actors = new NodeActors(
-                system, settings, openDirectory.dataDirectory(), localIdentity, recoveries, nodeTls, fatal);
+        this.actors = new NodeActors(system, settings, openDirectory, localIdentity, recoveries, nodeTls, fatal);
         this.waitingReport =
                 actors.newWaitingReport(message -> lifecycle.transitionTo(NodeView.State.FORMING, message));
         this.report = new NodeReport(
@@ -334,12 +333,7 @@ public final class MurmurNode implements AutoCloseable {
                 haltOnFailure(SecondClusterMark.write(openDirectory.dataDirectory(), finding));
             case BootstrapStatus.WaitingFor _
             when settings.cluster().terms().members().size() == 1 ->
-                waitingReport.waitFor(
-                        "listening for members of an existing cluster; this node forms a new cluster if no member"
-                                + " contacts it for murmur.formation.founder-wait. A connection that TLS refuses also"
-                                + " counts as contact. In that case, list the other members in murmur.cluster.nodes, or"
-                                + " stop the nodes that are trying to join",
-                        List.of());
+                waitingReport.waitFor(describeWaitOfFounder(), List.of());
             case BootstrapStatus.WaitingFor(var names) ->
                 waitingReport.waitFor(
                         "waiting for " + String.join(", ", names)
@@ -361,6 +355,19 @@ public final class MurmurNode implements AutoCloseable {
         }
     }
 
+    private String describeWaitOfFounder() {
+        String reason = settings.cluster().terms().nodes().size() == 1
+                ? openDirectory.note().reasonToWait()
+                : null;
+        return "listening for members of an existing cluster; "
+                + Objects.requireNonNullElse(
+                        reason,
+                        "this node forms a new cluster if no member"
+                                + " contacts it for murmur.formation.founder-wait. A connection that TLS refuses also"
+                                + " counts as contact. In that case, list the other members in murmur.cluster.nodes, or"
+                                + " stop the nodes that are trying to join");
+    }
+
     private void serve(FormedCluster formed) {
         lifecycle.transitionTo(
                 NodeView.State.RECOVERING, "member of cluster " + formed.cluster() + ", reading its journals");
@@ -373,6 +380,7 @@ public final class MurmurNode implements AutoCloseable {
         try {
             // A restarted member knows its cluster before it listens for other nodes, so wait for open() to finish.
             openFinished.await();
+            openDirectory.note().update(actors.self().node(), formed);
             RegionRenewal renewal = new RegionRenewal(openDirectory.dataDirectory(), this::restart);
             // An earlier process has stored this epoch, and has stopped before it could begin the renewal.
             if (renewal.beginIfDue(formed, false)) {
@@ -527,7 +535,7 @@ public final class MurmurNode implements AutoCloseable {
                 node.close();
             }
             actors.close();
-            openDirectory.dataDirectory().close();
+            openDirectory.close();
             metrics.close();
             lifecycle.markCleanStop();
             LOG.info("Stopped cleanly");

@@ -62,6 +62,7 @@ import io.murmur.membership.view.KnownCluster;
 import io.murmur.replication.MessageDispatcher;
 import io.murmur.replication.ReplicationModels;
 import io.murmur.storage.DataDirectory;
+import io.murmur.storage.OriginFile;
 import io.murmur.storage.StateFile;
 import io.murmur.transport.link.FrameLinks;
 import io.murmur.transport.link.LinkThread;
@@ -103,9 +104,12 @@ final class NodeActors {
     /// The maximum number of incoming links per node. A node needs only one. The others allow for broken connections
     /// that have not been detected yet.
     private static final int LINKS_PER_NODE = 4;
+    /// The interval at which a node that writes replaces its [OriginFile].
+    private static final Duration ORIGIN_INTERVAL = Duration.ofSeconds(5);
 
     private final ActorSystem<NodeGuardian.Command> system;
     private final NodeSettings settings;
+    private final OpenDataDirectory openDirectory;
     private final DataDirectory dataDirectory;
     private final LocalIdentity localIdentity;
     private final RecoveryState recoveries;
@@ -138,14 +142,15 @@ final class NodeActors {
     NodeActors(
             ActorSystem<NodeGuardian.Command> system,
             NodeSettings settings,
-            DataDirectory dataDirectory,
+            OpenDataDirectory openDirectory,
             LocalIdentity localIdentity,
             RecoveryState recoveries,
             @Nullable NodeTls tls,
             Consumer<String> fatal) {
         this.system = system;
         this.settings = settings;
-        this.dataDirectory = dataDirectory;
+        this.openDirectory = openDirectory;
+        this.dataDirectory = openDirectory.dataDirectory();
         this.recoveries = recoveries;
         this.tls = tls;
         this.fatal = fatal;
@@ -241,7 +246,8 @@ final class NodeActors {
                 new RequestSender(self, settings.place().address().target()),
                 settings.cluster().terms(),
                 settings.bootstrap(),
-                new SecureRandom());
+                new SecureRandom(),
+                openDirectory.note().exists());
         var dependencies = new BootstrapActor.Dependencies(
                 new BootstrapFile(dataDirectory.file(BootstrapFile.NAME)),
                 addresses.byName(),
@@ -382,14 +388,19 @@ final class NodeActors {
                         PeerProgressTable::decode,
                         "this node does not know the last progress of the other nodes' data directories"));
         MembershipSettings membershipSettings = settings.membership();
+        OriginFile origin = openDirectory.origin();
+        schedulePeriodically(ORIGIN_INTERVAL, () -> origin.renewIfChanged(models.durableProgress()));
         var plan = new MembershipActor.Parameters(
-                self, formed, endpoints, peerProgressFile.read(), membershipSettings.limits());
+                self, formed, endpoints, peerProgressFile.read(), membershipSettings.limits(), origin.isCopy());
         greeter.attachFeatureLevel(features);
         DuplicateNodes duplicateNodes = watchForDuplicates(epoch, plainPorts);
         var stuck = new StuckConnections(system);
         var probes = new LinkProbes(localIdentity.self(), peers, addresses, greeter);
         var listeners = new MembershipActor.Listeners(
                 view -> {
+                    if (view.isConfirmed()) {
+                        origin.trust();
+                    }
                     cluster.update(view);
                     greeter.setConfirmed(view.isConfirmed());
                     outages.update(view);
@@ -416,6 +427,7 @@ final class NodeActors {
                                 listeners,
                                 () -> progressOf(models),
                                 () -> membershipSettings.startAlone() || isOnlySurvivor(),
+                                this::vacancies,
                                 () -> announcements(plainPorts, features),
                                 transport::subscribe,
                                 NodeClock.SYSTEM::now)),
@@ -462,6 +474,13 @@ final class NodeActors {
     private boolean isOnlySurvivor() {
         Recovery known = recoveries.known();
         return known != null && known.leavesOnly(self.node(), formed().nodes());
+    }
+
+    private List<NodeId> vacancies() {
+        Recovery known = recoveries.known();
+        return known == null || known.isNone()
+                ? List.of()
+                : formed().nodes().stream().filter(known::isVacant).toList();
     }
 
     private DuplicateNodes watchForDuplicates(Supplier<Message> epoch, PlainPorts plainPorts) {

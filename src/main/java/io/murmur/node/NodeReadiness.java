@@ -7,9 +7,12 @@ import io.murmur.membership.view.KnownCluster;
 import io.murmur.replication.RebuildWatch;
 import io.murmur.replication.ReplicationModels;
 import io.murmur.report.NodeReport;
+import io.murmur.server.http.status.Texts;
+import io.murmur.storage.AcceptLossFile;
 import io.murmur.watch.ReadinessGate;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +93,9 @@ final class NodeReadiness implements AutoCloseable {
         if (refusal != null) {
             return "other nodes refuse its certificate: " + refusal;
         }
+        if (context.opened().origin().isCopy()) {
+            return describeCopy();
+        }
         String obstacle = models.describeCatchUp();
         if (obstacle == null && isAboutToServe()) {
             obstacle = "finishes its rebuild";
@@ -98,6 +104,19 @@ final class NodeReadiness implements AutoCloseable {
             obstacle = Refill.describe(known.formed(), context.self());
         }
         return obstacle == null ? null : "it serves clients, but does not count for a majority while it " + obstacle;
+    }
+
+    private String describeCopy() {
+        List<String> absent = known.otherMembers(node -> !known.isReachable(node)).stream()
+                .map(known.formed()::nameOf)
+                .filter(Objects::nonNull)
+                .toList();
+        return AcceptLossFile.appendHint(
+                "its data directory is a copy, which serves only when all members have confirmed that it is current."
+                        + " Start " + (absent.isEmpty() ? "all members" : Texts.joinWithAnd(absent))
+                        + ". If that is impossible, restart this node once with --accept-loss, which gives up the"
+                        + " writes that the copy lacks",
+                context.dataDirectory().path());
     }
 
     /// Returns whether the replicas are complete, but the heartbeats do not report this yet.

@@ -7,12 +7,14 @@ import io.murmur.config.settings.NodeResources;
 import io.murmur.config.settings.NodeSettings;
 import io.murmur.membership.peers.FeatureTracker;
 import io.murmur.membership.recovery.SecondClusterMark;
+import io.murmur.membership.rejoin.ClusterNote;
 import io.murmur.membership.rejoin.OldData;
 import io.murmur.storage.AcceptLossFile;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Identity;
 import io.murmur.storage.LayoutFile;
 import io.murmur.storage.Opening;
+import io.murmur.storage.OriginFile;
 import io.murmur.storage.StateFile;
 import io.murmur.storage.failure.FileErrors;
 import io.murmur.storage.rows.RowFiles;
@@ -28,7 +30,15 @@ import org.slf4j.LoggerFactory;
 /// @param wasCleanShutdown whether the previous run closed the directory cleanly
 /// @param lanes the number of lanes in the directory, which may differ from the configured number
 /// @param oldData the data that was set aside in the directory
-record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, int lanes, OldData oldData) {
+/// @param origin knows whether the directory is a copy
+/// @param note the note of the cluster, which is beside the directory
+record OpenDataDirectory(
+        DataDirectory dataDirectory,
+        boolean wasCleanShutdown,
+        int lanes,
+        OldData oldData,
+        OriginFile origin,
+        ClusterNote note) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenDataDirectory.class);
 
@@ -43,19 +53,23 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
             if (settings.selfRepair().isEnabled()) {
                 OldData.setAsideIfLost(path, settings.place().name());
             }
-            Opening opening = open(path, settings, acceptLoss, fatal);
+            ClusterNote note = new ClusterNote(
+                    location.path(), settings.place().name(), settings.cluster().terms());
+            note.markIfOutgrown(path);
+            boolean acceptsLoss = acceptLoss || AcceptLossFile.existsIn(path);
+            Opening opening = open(path, settings, acceptsLoss, fatal);
             if (opening instanceof Opening.Refused refused
                     && refused.reason() == Opening.Reason.DAMAGED
                     && settings.selfRepair().isEnabled()
                     && OldData.giveUpIfDamaged(path, settings.place().name(), settings.storage())) {
-                opening = open(path, settings, acceptLoss, fatal);
+                opening = open(path, settings, acceptsLoss, fatal);
             }
             return switch (opening) {
                 case Opening.Refused(_, var message) ->
                     throw new StartRefused(AcceptLossFile.appendHint(message, path));
                 case Opening.Opened opened -> {
                     DataSearch.markAsLocated(location, path);
-                    yield validate(opened, settings);
+                    yield validate(opened, settings, acceptsLoss, note);
                 }
             };
         } catch (BadSettings badSettings) {
@@ -73,18 +87,20 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
         return DataDirectory.open(
                 path,
                 settings.storage(),
-                acceptLoss || AcceptLossFile.existsIn(path),
+                acceptLoss,
                 new SecureRandom(),
                 failure -> fatal.accept(
                         "a write to the data directory failed, and the state of the disk is unknown until the log"
                                 + " has been read again: " + failure.getMessage()));
     }
 
-    private static OpenDataDirectory validate(Opening.Opened opened, NodeSettings settings)
+    private static OpenDataDirectory validate(
+            Opening.Opened opened, NodeSettings settings, boolean acceptsLoss, ClusterNote note)
             throws StartRefused, IOException {
         DataDirectory dataDirectory = opened.dataDirectory();
         int lanes;
         OldData oldData;
+        OriginFile origin;
         try {
             String secondClusterRefusal = SecondClusterMark.refusalReason(dataDirectory);
             if (secondClusterRefusal != null) {
@@ -93,6 +109,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
             lanes = resolveLaneCount(dataDirectory, settings);
             checkFeatureLevel(dataDirectory);
             oldData = OldData.open(dataDirectory, settings.place().name());
+            origin = OriginFile.open(dataDirectory.path(), acceptsLoss || opened.fresh() || opened.lossAccepted());
             // The operator's permission to accept data loss is valid for one start only.
             AcceptLossFile.delete(dataDirectory.path());
         } catch (IOException | StartRefused failed) {
@@ -104,12 +121,21 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
                 dataDirectory.path(),
                 dataDirectory.identity().node(),
                 opened.fresh() ? "new" : opened.clean() ? "stopped cleanly" : "was not stopped cleanly, recovering");
+        if (origin.isCopy()) {
+            LOG.info("This data directory is a copy, which serves only when all members have confirmed it");
+        }
         LOG.info(NodeResources.summary(settings, lanes));
         if (dataDirectory.isRebuilding()) {
             LOG.warn("This data directory lost data: until it is rebuilt, this node stores writes, but neither"
                     + " acknowledges them nor answers reads");
         }
-        return new OpenDataDirectory(dataDirectory, opened.clean(), lanes, oldData);
+        return new OpenDataDirectory(dataDirectory, opened.clean(), lanes, oldData, origin, note);
+    }
+
+    /// Closes the data directory cleanly.
+    void close() throws IOException {
+        origin.close();
+        dataDirectory.close();
     }
 
     /// Refuses a directory whose cluster uses a higher feature level than this release has. Also raises the feature

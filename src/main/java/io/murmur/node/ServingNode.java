@@ -148,6 +148,7 @@ final class ServingNode implements AutoCloseable {
                 context.recoveries(),
                 features,
                 member);
+        context.report().setLoneFounders(epochs::membersThatWouldFormAlone);
         this.linkPlans = new LinkPlans(epochs, links::apply);
         this.rebuilds = new RegionRebuilds(epochs, links);
         links.setRebuilds(rebuilds);

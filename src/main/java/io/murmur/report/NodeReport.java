@@ -5,6 +5,7 @@ import io.murmur.actor.LocalIdentity;
 import io.murmur.actor.background.OutageWatch;
 import io.murmur.actor.replica.ReplicaStatistics;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.bootstrap.Founders;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.load.TunedSetting;
@@ -66,6 +67,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Provides the data that the node reports at `/status`, `/health` and `/metrics`. It collects this data from the
@@ -160,6 +162,7 @@ public final class NodeReport implements NodeView {
     private volatile Supplier<Activity> activity = () -> Activity.NONE;
     private volatile @Nullable Function<Boolean, ClusterFigures> figures;
     private volatile @Nullable Supplier<Backups> backups;
+    private volatile Supplier<List<FormedCluster.Member>> loneFounders = List::of;
     private volatile int httpPort;
     private volatile int singlePort;
 
@@ -210,6 +213,11 @@ public final class NodeReport implements NodeView {
         membership = current;
     }
 
+    /// Sets the source of the members that could form a second cluster.
+    public void setLoneFounders(Supplier<List<FormedCluster.Member>> source) {
+        loneFounders = source;
+    }
+
     private void bindMetrics() {
         metrics.bindNode(new NodeSource(
                 () -> readiness().isReady(),
@@ -225,6 +233,7 @@ public final class NodeReport implements NodeView {
         metrics.bindFrames(frameStatistics, this::expiredRequestCount);
         metrics.bindStorage(dataDirectory.counters());
         metrics.bindDisk(this::damagedRowCount, this::freeBytes, settings.storage()::reserveBytes);
+        metrics.bindLoneFounders(() -> loneFounders.get().size());
         metrics.bindSetAside(() ->
                 setAside().stream().mapToLong(NodeStatus.SetAsideData::bytes).sum());
         if (settings.selfRepair().isEnabled()) {
@@ -386,7 +395,21 @@ public final class NodeReport implements NodeView {
                 formed.epoch(),
                 formed.partitionMap(),
                 current.agreed().namespaces(),
-                current.agreed().overruled());
+                Stream.concat(current.agreed().overruled().stream(), adviceForAbsentFounders(current.known()))
+                        .toList());
+    }
+
+    /// A founder warns of its configuration itself. While it is absent, the first reachable member does that.
+    private Stream<String> adviceForAbsentFounders(KnownCluster known) {
+        FormedCluster formed = known.formed();
+        NodeId self = localIdentity.self().node();
+        return loneFounders.get().stream()
+                .filter(founder -> !founder.node().equals(self) && !known.isReachable(founder.node()))
+                .filter(_ -> formed.members().stream()
+                        .map(FormedCluster.Member::node)
+                        .takeWhile(node -> !node.equals(self))
+                        .noneMatch(known::isReachable))
+                .map(founder -> Founders.configurationAdvice(founder.name(), formed));
     }
 
     @Override

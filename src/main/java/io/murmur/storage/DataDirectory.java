@@ -260,7 +260,12 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     ///
     /// @param message a message that says which node knows which state
     public void markOldCopy(String message) throws IOException {
-        file(OLD_COPY_MARKER).write(message.getBytes(StandardCharsets.UTF_8));
+        markOldCopy(path, message);
+    }
+
+    /// Like [#markOldCopy(String)], for a data directory that is not open.
+    public static void markOldCopy(Path directory, String message) throws IOException {
+        new DurableFile(directory.resolve(OLD_COPY_MARKER)).write(message.getBytes(StandardCharsets.UTF_8));
     }
 
     /// Returns the small, atomically replaced file with this name in the data directory.

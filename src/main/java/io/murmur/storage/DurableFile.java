@@ -33,6 +33,11 @@ public final class DurableFile {
         return path;
     }
 
+    /// Returns the file that [#write] fills and renames. If that file exists, it is reused.
+    Path temporaryPath() {
+        return path.resolveSibling(path.getFileName() + TEMPORARY_SUFFIX);
+    }
+
     /// Returns the content, or null if the file does not exist.
     ///
     /// @throws CorruptFile if the checksum is wrong
@@ -52,7 +57,7 @@ public final class DurableFile {
 
     /// Replaces the content. It is durable when this method returns.
     public void write(byte[] content) throws IOException {
-        Path temporaryFile = path.resolveSibling(path.getFileName() + TEMPORARY_SUFFIX);
+        Path temporaryFile = temporaryPath();
         ByteBuffer buffer = ByteBuffer.allocate(content.length + CHECKSUM_BYTES);
         buffer.put(content).putInt(checksum(content, content.length)).flip();
         try (FileChannel channel = FileChannel.open(

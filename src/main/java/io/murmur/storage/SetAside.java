@@ -35,6 +35,7 @@ public final class SetAside {
             DataDirectory.IDENTITY,
             "promise",
             "starts",
+            OriginFile.NAME,
             "memories",
             "cuts",
             "features",

@@ -80,6 +80,7 @@ final class BoundMetrics {
                         new RepairRecord.Repair(RepairRecord.Kind.REPLACE, "b", 1_000),
                         2),
                 () -> 2_000);
+        metrics.bindLoneFounders(() -> 1);
         metrics.bindSetAside(() -> 88);
         metrics.bindClockWatch(() -> 82, () -> 83);
         metrics.bindCertificates(() -> 82, () -> true);

@@ -62,6 +62,8 @@ final class NodeMetricsTest {
     @Test
     void showsTheValuesOfItsSources() {
         assertSample("murmur_ready", 1);
+        assertSample("murmur_lone_founders", 1);
+        assertEquals(1, seriesOf("murmur_lone_founders"::equals));
         assertSample("murmur_peers", 2);
         assertSample("murmur_peers_reachable", 1);
         assertSample("murmur_placement_epoch", 7);
@@ -208,6 +210,7 @@ final class NodeMetricsTest {
                         && !name.startsWith("murmur_membership_")
                         && !name.startsWith("murmur_change_")
                         && !name.startsWith("murmur_redis_refusals")
+                        && !name.equals("murmur_lone_founders")
                         && !name.matches(OF_SELF_REPAIR)
                         && !name.matches(OF_TUNING)
                         && !name.matches(OF_KEYS_AND_CLOCKS));

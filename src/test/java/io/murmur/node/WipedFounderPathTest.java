@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.membership.rejoin.ClusterNote;
 import io.murmur.testing.Full;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,8 +33,18 @@ final class WipedFounderPathTest {
             await("plan names the line", () -> nodes.plan(2, "").output().contains(line));
 
             // No member can reach the founder while it starts.
-            nodes.stop(1, 2, 3);
+            nodes.stop(1);
+            await("the others warn in its place", () -> nodes.status(3).output().contains(line));
+            nodes.stop(2, 3);
             nodes.wipe(1);
+            nodes.start(1);
+            Path note = ClusterNote.pathFor(nodes.data(1));
+            nodes.awaitSaid(1, "start afresh, delete " + note);
+            assertEquals(0, nodes.node(1).redisPort());
+
+            // The whole machine is lost, and the note with it.
+            nodes.stop(1);
+            Files.delete(note);
             nodes.start(1);
             nodes.awaitInTouch(1);
             nodes.start(2, 3);
@@ -59,6 +71,7 @@ final class WipedFounderPathTest {
             nodes.configure(1, 1, line);
             nodes.start(1);
             nodes.awaitInTouch(1, 2, 3);
+            assertFalse(Files.exists(note));
             assertFalse(nodes.status(2).output().contains("names no other member"));
             assertFalse(nodes.plan(2, "").output().contains("names no other member"));
             assertEquals(List.of(), nodes.stops);

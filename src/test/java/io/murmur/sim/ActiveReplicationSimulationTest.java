@@ -151,6 +151,7 @@ class ActiveReplicationSimulationTest {
             case COUNTER_LEASE, FORWARD_REFUSED_WRITE, SUBTRACT_SUPERSEDED_INCREMENTS -> 400;
             // Other tests switch these safeguards off.
             case CONFIRM_START,
+                    COPY_NEEDS_ALL_MEMBERS,
                     SILENCE_NEEDS_PROBES,
                     FOLLOW_OWN_WRITES,
                     KEEP_RECORDS_OF_DIRTY_ROWS,
@@ -181,6 +182,7 @@ class ActiveReplicationSimulationTest {
                     FORMATION_NEEDS_ALL,
                     BLANK_DOES_NOT_VOTE_IN_FORMED,
                     FOUNDER_WAITS_FOR_MEMBERS,
+                    FORMER_MEMBER_FORMS_NO_CLUSTER,
                     FORGET_OWN_EARLIER_EVENTS,
                     BOOTSTRAP_FROM_ENOUGH,
                     READ_AGAIN,

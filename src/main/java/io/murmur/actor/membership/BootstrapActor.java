@@ -67,7 +67,13 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
     /// @param terms this node's configuration
     /// @param random generates cluster ids and round numbers. It is unpredictable in production, and only this
     ///     actor uses it
-    public record Parameters(RequestSender sender, ClusterTerms terms, BootstrapLimits limits, RandomGenerator random) {
+    /// @param isFormerMember see [BootstrapCommand.Start]
+    public record Parameters(
+            RequestSender sender,
+            ClusterTerms terms,
+            BootstrapLimits limits,
+            RandomGenerator random,
+            boolean isFormerMember) {
 
         BootstrapDecider decider() {
             return new BootstrapDecider(sender, terms, limits, random, Safeguards.ALL);
@@ -104,7 +110,7 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
                     dependencies,
                     dependencies.file().read(self.name(), self.node()),
                     new Ticks<>(timers, new TickDue(), tick));
-            return actor.decide(new BootstrapCommand.Start(), ActorOutputs.NO_REPLY_ADDRESS);
+            return actor.decide(new BootstrapCommand.Start(parameters.isFormerMember()), ActorOutputs.NO_REPLY_ADDRESS);
         }));
     }
 

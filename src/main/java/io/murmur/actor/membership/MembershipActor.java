@@ -80,12 +80,14 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     /// @param formed the node's cluster
     /// @param endpoints the addresses at which clients reach this node
     /// @param peerProgress the stored progress of the other nodes' data directories
+    /// @param isCopy see [MembershipInput.Started]
     public record Parameters(
             Introduction self,
             FormedCluster formed,
             ClientEndpoints endpoints,
             PeerProgressTable peerProgress,
-            MembershipLimits limits) {
+            MembershipLimits limits,
+            boolean isCopy) {
 
         MembershipMachine machine() {
             return new MembershipMachine(
@@ -120,6 +122,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     /// @param addresses the addresses of the members. A member without an address gets no heartbeats
     /// @param dataDirectory returns the current state of this node's data directory
     /// @param mayBeAlone returns whether an operator has allowed this node to decide without any other member
+    /// @param vacancies returns the members whose data directories an operator has given up
     /// @param subscribe subscribes an actor to the events of Pekko Cluster
     public record Dependencies(
             Addresses addresses,
@@ -127,6 +130,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
             Listeners listeners,
             Supplier<OwnProgress> dataDirectory,
             BooleanSupplier mayBeAlone,
+            Supplier<List<NodeId>> vacancies,
             Supplier<Announcements> announcements,
             Consumer<ActorRef<ClusterEvent.ClusterDomainEvent>> subscribe,
             Supplier<Now> clock) {}
@@ -147,7 +151,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
                     .accept(context.messageAdapter(ClusterEvent.ClusterDomainEvent.class, ClusterEventArrived::new));
             return new MembershipActor(context, parameters, dependencies)
                     .runMachine(new MembershipInput.Started(
-                            dependencies.dataDirectory().get()));
+                            dependencies.dataDirectory().get(), parameters.isCopy()));
         }));
     }
 
@@ -157,6 +161,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     private final MembershipMachine machine;
     private Outputs<Void> outputs;
     private boolean hasLeft;
+    private List<NodeId> vacant = List.of();
     private @Nullable Announcements announced;
 
     private MembershipActor(ActorContext<Command> context, Parameters parameters, Dependencies dependencies) {
@@ -189,6 +194,11 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
         if (!current.equals(announced)) {
             announced = current;
             runMachine(new MembershipInput.AnnouncementsChanged(current.mayWatchFew()));
+        }
+        List<NodeId> vacancies = dependencies.vacancies().get();
+        if (!vacancies.equals(vacant)) {
+            vacant = vacancies;
+            runMachine(new MembershipInput.VacanciesChanged(vacancies));
         }
         return runMachine(new MembershipInput.Ticked(
                 dependencies.dataDirectory().get(), dependencies.mayBeAlone().getAsBoolean()));

@@ -1,6 +1,7 @@
 package io.murmur.cli.config;
 
 import io.murmur.cli.config.Account.Permission;
+import io.murmur.membership.rejoin.ClusterNote;
 import io.murmur.storage.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +56,7 @@ final class ServicePermissions {
                             ", ",
                             unit.writableDirectories().stream()
                                     .map(Path::toString)
+                                    .filter(directory -> !directory.endsWith(ClusterNote.DIRECTORY_SUFFIX))
                                     .toList())
                     + " only; name a directory there, or add ReadWritePaths=" + dataDirectory + " to the unit");
             return;

@@ -9,7 +9,15 @@ public sealed interface BootstrapCommand {
 
     /// The process has read the bootstrap record of its data directory. This is the first command, and it is sent
     /// once.
-    record Start() implements BootstrapCommand {}
+    ///
+    /// @param isFormerMember whether a note outside the data directory shows that this node has belonged to a
+    ///     cluster with other members
+    record Start(boolean isFormerMember) implements BootstrapCommand {
+
+        public Start() {
+            this(false);
+        }
+    }
 
     /// A timer tick. Ticks must arrive several times within the shortest round.
     record Tick() implements BootstrapCommand {}

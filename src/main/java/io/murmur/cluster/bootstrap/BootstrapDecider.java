@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// A node whose configuration names no other node cannot ask any peer. It first waits for *callers*: members of an
 /// existing cluster that send it messages. It asks each caller for its cluster (see [Founders]), and treats the reply
 /// like that of a configured node. If the reply arrives only after this node has formed a cluster, the decider
-/// publishes [BootstrapStatus.SecondCluster].
+/// publishes [BootstrapStatus.SecondCluster]. A node that remembers having had other members waits without a limit.
 ///
 /// Node ids are not known during the bootstrap. The receiver of a `Send` is therefore the *position* of a name in the
 /// configuration ([ClusterTerms#placeholderIdOf]). The message is always a [BootstrapMessage.Request], which also
@@ -78,7 +78,13 @@ public final class BootstrapDecider
             BootstrapState state, BootstrapCommand command, Now now) {
         BootstrapDraft draft = new BootstrapDraft(this, state);
         switch (command) {
-            case BootstrapCommand.Start() -> {
+            case BootstrapCommand.Start(var isFormerMember) -> {
+                if (isFormerMember
+                        && terms.nodes().size() == 1
+                        && safeguards.has(Safeguard.FORMER_MEMBER_FORMS_NO_CLUSTER)) {
+                    draft.record(
+                            new BootstrapEvent.CallersChanged(state.callers().certain()));
+                }
                 awaitCallers(draft, now);
                 beginRound(draft, now, true);
             }
@@ -343,7 +349,7 @@ public final class BootstrapDecider
     private BootstrapEvent.@Nullable Persistent propose(BootstrapState state) {
         boolean strict = safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED);
         VoteCount voteCount = new VoteCount(self, terms, safeguards);
-        return !state.callers().isAwaited() && voteCount.hasAll(voteCount.blankMembers(state.answers(), strict))
+        return state.callers().areRuledOut() && voteCount.hasAll(voteCount.blankMembers(state.answers(), strict))
                 ? new BootstrapEvent.ClusterProposed(
                         new Proposal(new ClusterId(random.nextLong(), random.nextLong() | 1), self.name(), self.node()),
                         terms)

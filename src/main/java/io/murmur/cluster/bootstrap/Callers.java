@@ -8,11 +8,12 @@ import java.util.List;
 /// cluster. Immutable.
 ///
 /// @param isAwaited whether this node still waits for callers before it forms a cluster by itself
+/// @param areCertain whether callers are known to exist, so that this node never forms a cluster by itself
 /// @param untilNanos the monotonic time at which that wait ends
 /// @param unrelated the most recent callers' clusters that turned out not to expect this node
-public record Callers(boolean isAwaited, long untilNanos, List<ClusterId> unrelated) {
+public record Callers(boolean isAwaited, boolean areCertain, long untilNanos, List<ClusterId> unrelated) {
 
-    static final Callers NONE = new Callers(false, 0, List.of());
+    static final Callers NONE = new Callers(false, false, 0, List.of());
 
     private static final int UNRELATED_MAX = 16;
 
@@ -21,17 +22,26 @@ public record Callers(boolean isAwaited, long untilNanos, List<ClusterId> unrela
     }
 
     Callers awaitedUntil(long nanos) {
-        return new Callers(true, nanos, unrelated);
+        return new Callers(true, areCertain, nanos, unrelated);
     }
 
     Callers notAwaited() {
-        return new Callers(false, 0, unrelated);
+        return new Callers(false, areCertain, 0, unrelated);
+    }
+
+    Callers certain() {
+        return new Callers(isAwaited, true, untilNanos, unrelated);
+    }
+
+    /// Returns whether this node may assume that there are no callers.
+    boolean areRuledOut() {
+        return !isAwaited && !areCertain;
     }
 
     Callers withUnrelated(ClusterId cluster) {
         // Keep the newest entries, and leave space for the new one.
         List<ClusterId> updated = new ArrayList<>(unrelated.subList(0, Math.min(unrelated.size(), UNRELATED_MAX - 1)));
         updated.addFirst(cluster);
-        return new Callers(isAwaited, untilNanos, updated);
+        return new Callers(isAwaited, areCertain, untilNanos, updated);
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.cluster.bootstrap;
 
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.machine.NodeId;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// Rules that keep a founder from forming a second cluster. Founders are the nodes that formed a cluster.
 ///
 /// A founder's configuration does not name the members that joined later. A founder that has lost its disk therefore
-/// looks like the first node of a new cluster, until one of those members contacts it.
+/// looks like the first node of a new cluster, until one of those members contacts it. A single founder therefore also
+/// remembers its cluster outside its data directory.
 public final class Founders {
 
     private Founders() {}
@@ -68,14 +70,34 @@ public final class Founders {
         return configured.nodes().equals(List.of(name)) && formed.members().size() > 1;
     }
 
-    /// Returns a warning with the configuration line that prevents such a second cluster.
+    /// Returns whether the node with the data directory `self` must remember the epoch `formed` outside that
+    /// directory. A node that has left its cluster is free to form another one, but a node that was declared lost
+    /// is not.
+    public static boolean mustRemember(ClusterTerms configured, String name, NodeId self, FormedCluster formed) {
+        return formed.lostNodes().contains(self)
+                ? configured.nodes().equals(List.of(name))
+                : formed.nameOf(self) != null && wouldFormAlone(configured, name, formed);
+    }
+
+    /// Returns whether `stored` is an epoch with a single member, from before the remembered epoch of that cluster.
+    public static boolean isOutgrown(FormedCluster stored, FormedCluster remembered) {
+        return stored.cluster().equals(remembered.cluster())
+                && stored.members().size() == 1
+                && stored.epoch() < remembered.epoch();
+    }
+
+    /// Returns a warning with the configuration line that prevents a second cluster.
     public static String configurationAdvice(String name, FormedCluster formed) {
-        String nodes = formed.members().stream()
+        return "murmur.cluster.nodes of " + name + " names no other member. If " + name + " loses its disk and starts"
+                + " while no member can reach it, it may form a second, empty cluster. Add this line to the end of its"
+                + " configuration file: " + configurationLine(formed);
+    }
+
+    /// Returns the setting that names all members.
+    public static String configurationLine(FormedCluster formed) {
+        return formed.members().stream()
                 .filter(member -> !member.address().isEmpty())
                 .map(member -> "\"" + member.name() + "=" + member.address() + "\"")
-                .collect(Collectors.joining(", "));
-        return "murmur.cluster.nodes of " + name + " names no other member. If " + name + " loses its disk and starts"
-                + " while no member can reach it, it forms a second, empty cluster. Add this line to the end of its"
-                + " configuration file: murmur.cluster.nodes = [" + nodes + "]";
+                .collect(Collectors.joining(", ", "murmur.cluster.nodes = [", "]"));
     }
 }

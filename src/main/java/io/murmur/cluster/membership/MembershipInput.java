@@ -13,7 +13,21 @@ public sealed interface MembershipInput {
     /// The node belongs to a cluster and can receive messages. This is the first input, and it is sent once.
     ///
     /// @param dataDirectory the state of this node's data directory
-    record Started(OwnProgress dataDirectory) implements MembershipInput {}
+    /// @param isCopy whether that directory is a copy of files, which neither the members nor an operator have
+    ///     confirmed yet
+    record Started(OwnProgress dataDirectory, boolean isCopy) implements MembershipInput {
+
+        public Started(OwnProgress dataDirectory) {
+            this(dataDirectory, false);
+        }
+    }
+
+    /// `murmur recover` has given up the data directories of these members, and no others have replaced them yet.
+    record VacanciesChanged(List<NodeId> members) implements MembershipInput {
+        public VacanciesChanged {
+            members = List.copyOf(members);
+        }
+    }
 
     /// A heartbeat has arrived.
     ///

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 /// A process starts unconfirmed. Its start is confirmed when every other member has received its heartbeats, or when
 /// at least one has and [MembershipLimits#unreachableMillis] have passed ([StartConfirmation]). Until then, this
 /// node's replicas neither serve reads nor acknowledge writes. The reason is that another member may know that this
-/// data directory is an old copy, or the copy of a node that still runs.
+/// data directory is an old copy, or the copy of a node that still runs. A directory that is known to be a copy
+/// needs every member.
 public final class MembershipMachine implements Machine<MembershipInput, Void> {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -62,6 +63,9 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     /// The members whose view may change soon without a message. They are checked after each input.
     private final Set<PeerState> undecided = new LinkedHashSet<>();
 
+    /// The members that have confirmed this start, even if they have stopped since.
+    private final Set<NodeId> witnesses = new LinkedHashSet<>();
+
     private final DetectorContext context;
     private final Watchlist watchlist;
     private final SuspicionGossip gossip;
@@ -77,7 +81,8 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private long clockCheckFromNanos;
     private OwnProgress dataDirectory;
     private boolean isConfirmed;
-    private boolean isConfirmedByAny;
+    private boolean isCopy;
+    private List<NodeId> vacant = List.of();
     private boolean mayBeAlone;
     private long confirmableFromNanos;
     private PeerProgressTable savedProgress;
@@ -131,7 +136,8 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
                 "membership must be started exactly once, before any other input");
         compensateForStall(now);
         switch (input) {
-            case MembershipInput.Started(var ownProgress) -> start(ownProgress, now, out);
+            case MembershipInput.Started started -> start(started, now, out);
+            case MembershipInput.VacanciesChanged(var members) -> vacant = members;
             case MembershipInput.HeartbeatHeard(var heartbeat, var senderWallMillis) ->
                 onHeartbeat(heartbeat, senderWallMillis, now, out);
             case MembershipInput.FramesHeard(var senders) -> senders.forEach(sender -> onFrame(sender, now));
@@ -164,8 +170,9 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         views.publishIfChanged(clockGuard.verdict(), medianClock.time(), isConfirmed, out);
     }
 
-    private void start(OwnProgress ownProgress, Now now, Outputs<Void> out) {
-        dataDirectory = ownProgress;
+    private void start(MembershipInput.Started started, Now now, Outputs<Void> out) {
+        dataDirectory = started.dataDirectory();
+        isCopy = started.isCopy();
         confirmableFromNanos = now.nanosAfterMillis(limits.unreachableMillis());
         savedAtNanos = now.nanos();
         clockCheckFromNanos = now.nanos();
@@ -392,9 +399,11 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         // none.
         Predicate<PeerState> confirms = peer -> peer.hasHeardUs() && peer.epoch() <= formed.epoch();
         boolean isConfirmedByAll = peers.values().stream().allMatch(confirms);
-        isConfirmedByAny = isConfirmedByAny || peers.values().stream().anyMatch(confirms);
+        witnesses.addAll(
+                peers.values().stream().filter(confirms).map(PeerState::node).toList());
+        boolean hasEnoughWitnesses = confirmation.hasEnoughWitnesses(isCopy, witnesses, peers.keySet(), vacant);
         isConfirmed = confirmation.isConfirmed(
-                isConfirmedByAll, isConfirmedByAny, now.hasReached(confirmableFromNanos), mayBeAlone);
+                isConfirmedByAll, hasEnoughWitnesses, now.hasReached(confirmableFromNanos), mayBeAlone);
     }
 
     /// Probes all members if this node's own state has changed, because most get no regular heartbeats.

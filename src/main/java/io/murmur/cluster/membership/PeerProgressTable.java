@@ -23,7 +23,7 @@ public record PeerProgressTable(SortedMap<NodeId, PeerProgress> byNode) implemen
         byNode = Collections.unmodifiableSortedMap(new TreeMap<>(byNode));
     }
 
-    PeerProgress progressOf(NodeId node) {
+    public PeerProgress progressOf(NodeId node) {
         return byNode.getOrDefault(node, PeerProgress.NOTHING);
     }
 

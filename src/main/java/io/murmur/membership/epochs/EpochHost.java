@@ -334,11 +334,18 @@ public final class EpochHost implements EpochActor.Host {
     /// Returns advice on what operators should change in the configuration files of the members.
     List<String> warnings() {
         FormedCluster known = formed;
+        return membersThatWouldFormAlone().stream()
+                .map(candidate -> Founders.configurationAdvice(candidate.name(), known))
+                .toList();
+    }
+
+    /// Returns the members whose configuration names no other member, as far as they have reported it.
+    public List<FormedCluster.Member> membersThatWouldFormAlone() {
+        FormedCluster known = formed;
         return known.members().stream()
                 .filter(candidate -> candidate.node().equals(data.identity().node())
                         ? wouldFormAlone()
                         : messenger.namesOnlyItself(candidate.node()))
-                .map(candidate -> Founders.configurationAdvice(candidate.name(), known))
                 .toList();
     }
 

@@ -50,7 +50,7 @@ final class BootstrapNode {
         Introduction self = new Introduction(name, node, 1, random.nextLong() | 1);
         String address = InMemoryNetwork.addressOf(name);
         BootstrapActor.Parameters plan =
-                new BootstrapActor.Parameters(new RequestSender(self, address), terms, LIMITS, random);
+                new BootstrapActor.Parameters(new RequestSender(self, address), terms, LIMITS, random, false);
         BootstrapActor.Dependencies surroundings = new BootstrapActor.Dependencies(
                 file, InMemoryNetwork.addresses(), this::send, statuses::add, InMemoryNetwork::now);
         ActorRef<BootstrapActor.Command> started = kit.spawn(BootstrapActor.create(plan, surroundings));

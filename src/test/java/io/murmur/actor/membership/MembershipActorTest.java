@@ -88,13 +88,15 @@ class MembershipActorTest {
                         FORMED,
                         new ClientEndpoints(name + ".example", 7379, 7380),
                         PeerProgressTable.NONE,
-                        LIMITS),
+                        LIMITS,
+                        false),
                 new MembershipActor.Dependencies(
                         InMemoryNetwork.addresses(),
                         network::send,
                         listeners,
                         () -> DATA_DIRECTORY,
                         () -> false,
+                        List::of,
                         () -> new MembershipActor.Announcements(List.of(), true),
                         subscriber -> subscribers.put(name, subscriber),
                         InMemoryNetwork::now)));

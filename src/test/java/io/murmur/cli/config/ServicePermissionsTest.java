@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.cli.config.Account.Permission;
+import io.murmur.membership.rejoin.ClusterNote;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ServicePermissionsTest {
 
     private static final Path STATE = Path.of("/var/lib/murmur");
+    private static final Path NOTES = ClusterNote.pathFor(STATE).resolveSibling("");
 
     @TempDir
     private Path folder;
@@ -28,7 +30,7 @@ final class ServicePermissionsTest {
     @Test
     void parsesBundledUnit() throws Exception {
         ServiceUnit unit = ServiceUnit.parse(Files.readString(Path.of("config/murmur.service")));
-        assertEquals(new ServiceUnit("murmur", List.of(STATE)), unit);
+        assertEquals(new ServiceUnit("murmur", List.of(STATE, NOTES)), unit);
     }
 
     @Test
@@ -37,7 +39,7 @@ final class ServicePermissionsTest {
         Path changes = Files.createDirectories(folder.resolve("murmur.service.d"));
         Files.writeString(changes.resolve("override.conf"), "[Service]\nUser=db\nReadWritePaths=-/srv/data /srv/more");
         ServiceUnit unit = ServiceUnit.readInstalled(folder, Path.of("/etc/murmur/murmur.conf"));
-        assertEquals(new ServiceUnit("db", List.of(STATE, Path.of("/srv/data"), Path.of("/srv/more"))), unit);
+        assertEquals(new ServiceUnit("db", List.of(STATE, NOTES, Path.of("/srv/data"), Path.of("/srv/more"))), unit);
         assertNull(ServiceUnit.readInstalled(folder, Path.of("/home/alice/murmur.conf")));
         assertNull(ServiceUnit.readInstalled(changes, Path.of("/etc/murmur/murmur.conf")));
     }

@@ -232,6 +232,7 @@ final class FounderTest {
         assertFalse(Founders.wouldFormAlone(ALONE, "n1", FIRST));
         assertFalse(Founders.wouldFormAlone(ALONE, "n2", GROWN));
         assertTrue(Founders.wouldFormAlone(ALONE, "n1", GROWN));
+        assertTrue(Founders.mustRemember(ALONE, "n1", new NodeId(1), withLostFounder("")));
         assertTrue(Founders.configurationAdvice("n1", GROWN)
                 .endsWith("murmur.cluster.nodes = [\"n1=one:1\", \"n2=two:1\"]"));
     }

@@ -7,6 +7,7 @@ import io.murmur.cluster.bootstrap.heartbeat.Contact;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Tests the confirmed start. A started node serves requests and acknowledges writes only after the other members
@@ -89,7 +90,22 @@ class StartConfirmationTest {
     }
 
     @Test
+    void copyNeedsEveryMemberThatWasNotGivenUp() {
+        Member a = new Member("a", 4);
+        a.tell(new MembershipInput.Started(Member.DATA_DIRECTORY, true));
+        a.hear(Member.heartbeat("b", 20));
+        a.pass(600_000);
+        a.hear(Member.heartbeat("c", 30));
+        assertFalse(answers(a));
+        a.tell(new MembershipInput.VacanciesChanged(List.of(Member.idOf("d"))));
+        assertTrue(answers(a));
+    }
+
+    @Test
     void singleNodeNeedsNoConfirmation() {
+        Member copy = new Member("a", 1);
+        copy.tell(new MembershipInput.Started(Member.DATA_DIRECTORY, true));
+        assertTrue(answers(copy));
         assertTrue(answers(Member.started("a", 1)));
     }
 

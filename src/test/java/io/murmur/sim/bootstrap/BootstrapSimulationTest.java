@@ -10,6 +10,7 @@ import io.murmur.sim.SeedPool;
 import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
 import io.murmur.testing.Tier;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -34,6 +35,21 @@ class BootstrapSimulationTest {
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst());
         broken.ifPresent(result -> fail(result.report()));
+    }
+
+    @Test
+    void founderWithEmptyDirectoryFormsClusterOnlyIfItWasAlone() {
+        SEEDS.stream()
+                .forEach(seed -> assertEquals(List.of(), FounderSimulation.run(seed, Safeguards.ALL), "seed " + seed));
+    }
+
+    @Test
+    void detectsFormerMemberThatFormsSecondCluster() {
+        Safeguards without = Safeguards.without(Safeguard.FORMER_MEMBER_FORMS_NO_CLUSTER);
+
+        assertTrue(LongStream.range(0, 10)
+                .anyMatch(seed ->
+                        FounderSimulation.run(seed, without).contains("the founder has formed a second cluster")));
     }
 
     @Test

@@ -109,6 +109,13 @@ public final class MembershipSimulation {
         return simulation.run();
     }
 
+    /// Runs `seed` without faults, in the scenario [CopiedDirectories].
+    static Result runWithCopies(long seed, Safeguards safeguards) {
+        MembershipSimulation simulation = new MembershipSimulation(seed, null, true, safeguards);
+        new CopiedDirectories(simulation.world, simulation.members, simulation.violations::add).schedule(FAULTS_NANOS);
+        return simulation.run();
+    }
+
     private void scheduleClone() {
         int place = random.nextInt(members.size());
         boolean isReached = random.nextBoolean();

@@ -75,6 +75,24 @@ class MembershipSimulationTest {
     }
 
     @Test
+    void oldCopiesNeverServeAndCurrentOnesDo() {
+        Seeds.of(30, 500).stream()
+                .mapToObj(seed -> MembershipSimulation.runWithCopies(seed, Safeguards.ALL))
+                .filter(result -> !result.violations().isEmpty())
+                .findFirst()
+                .ifPresent(result -> fail(result.report()));
+    }
+
+    @Test
+    void detectsOldCopiesThatConfirmEachOther() {
+        Safeguards without = Safeguards.without(Safeguard.COPY_NEEDS_ALL_MEMBERS);
+
+        assertTrue(LongStream.range(0, 20)
+                .mapToObj(seed -> MembershipSimulation.runWithCopies(seed, without))
+                .anyMatch(result -> result.violations().stream().anyMatch(text -> text.contains("the old copy of"))));
+    }
+
+    @Test
     void runsSeedTheSameWayTwice() {
         for (long seed = 0; seed < Tier.choose(10, 50); seed++) {
             assertEquals(MembershipSimulation.run(seed), MembershipSimulation.run(seed), "seed " + seed);

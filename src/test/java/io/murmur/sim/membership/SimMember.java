@@ -12,6 +12,7 @@ import io.murmur.cluster.membership.MembershipInput;
 import io.murmur.cluster.membership.MembershipLimits;
 import io.murmur.cluster.membership.MembershipMachine;
 import io.murmur.cluster.membership.MembershipView;
+import io.murmur.cluster.membership.OldCopyRestored;
 import io.murmur.cluster.membership.PeerProgressTable;
 import io.murmur.cluster.membership.TimeOfDay;
 import io.murmur.cluster.membership.TransportNotice;
@@ -23,7 +24,9 @@ import io.murmur.machine.Safeguards;
 import io.murmur.sim.World;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// One simulated node: its clock, its process while it runs, and the Pekko cluster that the process has joined. A
@@ -43,6 +46,8 @@ final class SimMember {
 
     private FormedCluster table;
     private long clockMillis;
+    /// The data directory, or null in runs in which it never changes.
+    private @Nullable SimDisk disk;
     private @Nullable Running process;
 
     /// The state that a crash loses.
@@ -58,14 +63,14 @@ final class SimMember {
         private boolean wasHeard;
         private @Nullable MembershipView view;
 
-        private Running(Introduction self, FormedCluster table, Safeguards safeguards) {
+        private Running(Introduction self, FormedCluster table, PeerProgressTable memories, Safeguards safeguards) {
             this.self = self;
             this.endpoints = new ClientEndpoints("host-" + self.boot(), 7379, 7380);
             this.machine = new MembershipMachine(
                     self,
                     table,
                     endpoints,
-                    PeerProgressTable.NONE,
+                    memories,
                     MembershipLimits.DEFAULT,
                     PekkoDetector.factory(MembershipLimits.DEFAULT),
                     safeguards);
@@ -88,6 +93,19 @@ final class SimMember {
     /// Changes the configuration from the next start on.
     void configure(FormedCluster next) {
         table = next;
+    }
+
+    /// Gives the node a data directory that records its starts and writes.
+    void useDisk(SimDisk next) {
+        disk = next;
+    }
+
+    SimDisk disk() {
+        return Objects.requireNonNullElse(disk, SimDisk.BLANK);
+    }
+
+    private void changeDisk(UnaryOperator<SimDisk> change) {
+        disk = disk == null ? null : change.apply(disk);
     }
 
     void setClock(long millis) {
@@ -146,11 +164,11 @@ final class SimMember {
     }
 
     void start() {
-        Introduction self = new Introduction(member.name(), member.node(), 1, random.nextLong() | 1);
-
-        Running started = new Running(self, table, simulation.safeguards());
+        Introduction self = new Introduction(member.name(), member.node(), disk().incarnation(), random.nextLong() | 1);
+        changeDisk(stored -> stored.startedBy(self.boot()));
+        Running started = new Running(self, table, disk().memories(), simulation.safeguards());
         process = started;
-        tell(started, new MembershipInput.Started(DATA_DIRECTORY));
+        tell(started, new MembershipInput.Started(disk().progress(), disk().isCopy()));
         tell(started, new MembershipInput.AnnouncementsChanged(!simulation.isEarlierRelease()));
         tickEvery(started);
         joinEvery(started);
@@ -190,7 +208,10 @@ final class SimMember {
         world.after(TICK_NANOS, () -> {
             if (process == ticking) {
                 if (!ticking.paused) {
-                    tell(ticking, new MembershipInput.Ticked(DATA_DIRECTORY, false));
+                    if (view().isConfirmed()) {
+                        changeDisk(SimDisk::written);
+                    }
+                    tell(ticking, new MembershipInput.Ticked(disk().progress(), false));
                 }
                 tickEvery(ticking);
             }
@@ -252,6 +273,11 @@ final class SimMember {
                 }
                 case Output.Publish<Void>(TransportNotice.JoinTransport(var names)) -> running.seeds = names;
                 case Output.Publish<Void>(TransportNotice.MayFormTransport()) -> world.after(0, () -> form(running));
+                case Output.Publish<Void>(PeerProgressTable memories) -> changeDisk(stored -> stored.with(memories));
+                case Output.Publish<Void>(OldCopyRestored _) -> {
+                    crash();
+                    return;
+                }
                 case Output.Publish<Void> _ -> {}
                 case Output.Send<Void> _, Output.Answer<Void> _ ->
                     throw new IllegalStateException("membership does not ask for " + output);
