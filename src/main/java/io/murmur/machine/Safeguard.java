@@ -411,6 +411,10 @@ public enum Safeguard {
     /// was lost.
     TOKEN_FOLLOWS_TIME,
 
+    /// A plan that gives keys to other groups records their highest fencing token, which all later tokens exceed.
+    /// Protects: tokens grow across a change of protocol, regardless of the clock.
+    KEEP_TOKEN_FLOOR,
+
     /// A restore raises the token counter on all replicas of a Paxos group. Protects: no proposer issues a lower
     /// token later.
     RAISE_AT_ALL_REPLICAS,
@@ -473,6 +477,10 @@ public enum Safeguard {
 
     /// A checkpoint records that its rows are wrong, so that a restart during their repair does not make them usable.
     REMEMBER_WRONG_ROWS,
+
+    /// The survivors of a loss outvote a replica only if one of them has its whole log. Protects: `murmur recover`
+    /// discards no write unless the operator has chosen that.
+    OUTVOTE_NEEDS_NEWEST_LOG,
 
     /// The rows of transactions are never logged as patches, which a new leader might skip. Protects: the locks of
     /// prepared transactions.

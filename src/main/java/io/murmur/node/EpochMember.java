@@ -19,7 +19,9 @@ import io.murmur.membership.epochs.MoveWatch;
 import io.murmur.membership.epochs.PrefixSearch;
 import io.murmur.membership.peers.FeatureTracker;
 import io.murmur.membership.view.KnownCluster;
+import io.murmur.replication.IssuedTokens;
 import io.murmur.replication.ReplicationModels;
+import io.murmur.server.redis.backup.GroupQueries;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -60,6 +62,11 @@ final class EpochMember implements EpochHost.Member {
         this.prefixSearch = new PrefixSearch(
                 replicas.unmeasuredOperations(),
                 replicas.consensus()::compareNamespace,
+                new IssuedTokens(
+                        new GroupQueries(
+                                replicas.consensus()::plan, replicas.consensus().commands(), (int)
+                                        settings.redis().commandTimeoutMillis()),
+                        () -> known.features().has(Feature.TOKEN_FLOOR)),
                 known,
                 known.formed().terms().partitions(),
                 () -> known.features().has(Feature.DATABASES) ? Key.DATABASES : 1,
@@ -143,14 +150,16 @@ final class EpochMember implements EpochHost.Member {
         }
         boolean isWaitingForClients =
                 moves.emptyEpoch() == applied.epoch() && context.departure().waitsForClients(applied);
+        PrefixSearch.Findings findings = Steps.mustSearchForKeys(applied, self)
+                ? prefixSearch.resultFor(applied, settings.redis().commandTimeoutMillis())
+                : PrefixSearch.Findings.UNKNOWN;
         return new Steps.NodeProgress(
                 new Moves.Done(caughtUp, moves.done().emptied()),
                 // Report that this node is empty only after it has disconnected its clients, because the report leads
                 // to its removal.
                 isWaitingForClients ? 0 : moves.emptyEpoch(),
-                Steps.mustSearchForKeys(applied, self)
-                        ? prefixSearch.resultFor(applied, settings.redis().commandTimeoutMillis())
-                        : Steps.KeySearchResult.UNKNOWN);
+                findings.keys(),
+                findings.lastToken());
     }
 
     @Override

@@ -28,6 +28,7 @@ import io.murmur.protection.SharedUsers;
 import io.murmur.replication.ConsensusGroups;
 import io.murmur.replication.ReplicationModels;
 import io.murmur.replication.ServiceCheck;
+import io.murmur.replication.SurvivingReplicas;
 import io.murmur.replication.linked.LinkFile;
 import io.murmur.replication.linked.LinkHost;
 import io.murmur.report.MembersReport;
@@ -313,7 +314,11 @@ final class ServingNode implements AutoCloseable {
                 known::members,
                 models::newestWriteTime,
                 models::rebuildSourcesNeeded,
-                check);
+                check,
+                new SurvivingReplicas(
+                        replicas.consensus(),
+                        known::formed,
+                        () -> known.features().has(Feature.AUDIT_SCOPES)));
     }
 
     private void startMembership(RedisServer redisServer, NodeTopology topology) {

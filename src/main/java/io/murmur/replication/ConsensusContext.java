@@ -70,6 +70,11 @@ public record ConsensusContext(
     }
 
     @Override
+    public boolean hasAuditScopes() {
+        return features.has(Feature.AUDIT_SCOPES);
+    }
+
+    @Override
     public boolean leadersCheckDiskRoom() {
         return features.has(Feature.SIZE_LIMITS);
     }
@@ -224,6 +229,11 @@ public record ConsensusContext(
             @Override
             public boolean hasLocks() {
                 return features.has(Feature.LOCKS);
+            }
+
+            @Override
+            public long tokenFloor() {
+                return plan.get().tokenFloor();
             }
 
             @Override

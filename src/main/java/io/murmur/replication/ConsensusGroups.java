@@ -7,6 +7,7 @@ import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.config.settings.NodeSettings;
 import io.murmur.consensus.audit.ComparedReplicas;
+import io.murmur.consensus.audit.ComparedSurvivors;
 import io.murmur.consensus.audit.ComparisonSettings;
 import io.murmur.consensus.audit.ShownKey;
 import io.murmur.consensus.commit.Resolution;
@@ -69,6 +70,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -513,6 +515,17 @@ public final class ConsensusGroups implements AutoCloseable {
                 .filter(group -> current.namespaceOf(group).name().equals(name))
                 .toList();
         return groups.isEmpty() ? CompletableFuture.completedFuture(List.of()) : compare(groups, true, ticket);
+    }
+
+    /// See [Audits#compareSurvivors].
+    CompletionStage<List<ComparedSurvivors>> compareSurvivors(
+            List<GroupId> groups, Set<NodeId> survivors, long ticket) {
+        return runAudit((audits, done) -> audits.compareSurvivors(groups, survivors, ticket, done));
+    }
+
+    /// See [Audits#discard].
+    CompletionStage<List<Boolean>> discard(SortedMap<GroupId, SortedMap<NodeId, Long>> generations) {
+        return runAudit((audits, done) -> audits.discard(generations, done));
     }
 
     /// See [Audits#explain].

@@ -67,7 +67,8 @@ public final class ConsensusModel implements ReplicationModel {
                 agreedSettings.namespaces(),
                 formed.partitionMap(),
                 formed.nodes(),
-                namespace -> formed.leaderOrder(namespace.leaders()));
+                namespace -> formed.leaderOrder(namespace.leaders()),
+                formed.planning().tokenFloor());
     }
 
     @Override

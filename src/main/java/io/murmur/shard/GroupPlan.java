@@ -51,22 +51,26 @@ public final class GroupPlan {
     private final List<NodeId> nodes;
     private final NavigableMap<GroupId, Replicas> replicas = new TreeMap<>();
     private final boolean isReplicated;
+    private final long tokenFloor;
     private final LookupTable<GroupId, FeedSettings> feeds = new LookupTable<>();
 
     /// Creates the plan for a cluster in which every node has replicas, and leaders are spread.
     public GroupPlan(Namespaces namespaces, PartitionMap map) {
-        this(namespaces, map, map.nodes(), _ -> UnaryOperator.identity());
+        this(namespaces, map, map.nodes(), _ -> UnaryOperator.identity(), 0);
     }
 
     /// Creates the plan for a partition map.
     ///
     /// @param nodes all members of the cluster, including members without replicas
     /// @param leaderOrders returns the function that orders the replicas of a namespace's groups, best leader first
+    /// @param tokenFloor the fencing token that all new tokens exceed
     public GroupPlan(
             Namespaces namespaces,
             PartitionMap map,
             List<NodeId> nodes,
-            Function<Namespace, UnaryOperator<List<NodeId>>> leaderOrders) {
+            Function<Namespace, UnaryOperator<List<NodeId>>> leaderOrders,
+            long tokenFloor) {
+        this.tokenFloor = tokenFloor;
         this.namespaces = namespaces;
         this.partitions = map.partitions();
         this.nodes = List.copyOf(nodes);
@@ -93,6 +97,12 @@ public final class GroupPlan {
         }
         this.isReplicated =
                 replicas.values().stream().anyMatch(group -> group.voters().size() > 1);
+    }
+
+    /// Returns the fencing token that all new tokens exceed. It is part of the plan, so that a group knows it as
+    /// soon as it accepts the keys of another group.
+    public long tokenFloor() {
+        return tokenFloor;
     }
 
     /// Returns false if each group has a single voter.

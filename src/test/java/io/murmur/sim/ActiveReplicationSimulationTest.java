@@ -235,6 +235,8 @@ class ActiveReplicationSimulationTest {
                     REPORT_RAFT_PROGRESS,
                     TOKEN_EXCEEDS_LAST,
                     TOKEN_FOLLOWS_TIME,
+                    KEEP_TOKEN_FLOOR,
+                    OUTVOTE_NEEDS_NEWEST_LOG,
                     REFUSE_STALE_TOKEN,
                     EVICTION_SPARES_LOCKS,
                     EVICT_EXAMINED_BALLOT,

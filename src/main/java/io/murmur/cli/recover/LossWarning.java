@@ -10,6 +10,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /// The warning that is shown before data directories are declared lost.
 final class LossWarning {
@@ -47,7 +49,26 @@ final class LossWarning {
                 // If no node is lost, every write up to the time of the oldest data directory is still there.
                 + (lostNodes.isEmpty() ? " (none before " + formatTime(newestWrites.getMin()) + ")" : "")
                 + ".\nKeys whose delete was lost will reappear.\n"
+                + transactionAdvice(remaining)
                 + (mayBeOutdated ? mountAdvice(replaced) : "");
+    }
+
+    /// Says how to make the transactions whole again that span several groups.
+    private static String transactionAdvice(List<RecoveryDocument> remaining) {
+        List<String> spread = remaining.stream()
+                .flatMap(node -> Objects.requireNonNullElse(node.spread(), List.<String>of()).stream())
+                .distinct()
+                .toList();
+        if (spread.isEmpty()) {
+            return "";
+        }
+        return "Each group goes back separately, so a transaction across groups can be partly present in "
+                + Texts.joinWithAnd(spread)
+                + ". To make them whole, stop the continuous backup before the recovery. Afterwards, and before"
+                + " clients write, restore its last moment:\n"
+                + spread.stream()
+                        .map(name -> "  murmur restore --from BACKUPS --at latest --namespace " + name + " --exact\n")
+                        .collect(Collectors.joining());
     }
 
     private static String mountAdvice(List<String> replaced) {

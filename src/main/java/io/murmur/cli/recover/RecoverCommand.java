@@ -4,6 +4,7 @@ import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.cli.command.WaitConverter;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.RecoveryDocument;
+import io.murmur.server.http.status.RowDisputes;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
@@ -12,6 +13,7 @@ import io.murmur.tool.NodeClient;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +48,9 @@ import picocli.CommandLine.Spec;
 public final class RecoverCommand implements Callable<Integer> {
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration AUDIT_TIMEOUT = Duration.ofSeconds(35);
+    private static final String NOT_COMPARED =
+            "The rows of the nodes were not compared, because the cluster has not finished its upgrade, or is busy.";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     @Spec
@@ -70,11 +75,19 @@ public final class RecoverCommand implements Callable<Integer> {
     private boolean keepNewer;
 
     @Option(
+            names = "--trust",
+            split = ",",
+            paramLabel = "NODE[=NAMESPACE/PARTITION]",
+            description = "Keep this node's rows where the raft replicas differ and no majority decides, or in one"
+                    + " partition. The replicas that contradict it are discarded.")
+    private List<String> trusted = List.of();
+
+    @Option(
             names = "--wait",
             paramLabel = "TIME",
             converter = WaitConverter.OrSeconds.class,
-            description = "How long to wait for the nodes to serve again, such as 100s or 10m. A number without a"
-                    + " unit is in seconds. Default: 5m.")
+            description = "How long to compare rows, and then how long to wait for the nodes to serve again, such"
+                    + " as 100s or 10m. A number without a unit is in seconds. Default: 5m.")
     private Duration waitTime = Duration.ofMinutes(5);
 
     @Mixin
@@ -107,13 +120,15 @@ public final class RecoverCommand implements Callable<Integer> {
             }
             out.print(LossWarning.text(reports, lostNodes(client.status())));
             out.print(SupersededBackups.note(reports));
+            out.flush();
+            String discard = chooseRows(client, query, out);
             if (!acceptLoss) {
                 out.println("Nothing was done. To continue with these nodes, add --accept-loss.");
                 out.flush();
                 return ExitCode.FAILURE;
             }
             RecoveryDocument declaration =
-                    client.post(query + "&cluster=" + reports.getFirst().cluster(), StatusJson::readRecovery);
+                    declare(client, query + "&cluster=" + reports.getFirst().cluster(), discard);
             out.println("Declared. The nodes are exchanging their remaining data.");
             out.flush();
             boolean isDone = awaitServing(remainingAddresses, declaration.recoveries(), out);
@@ -125,6 +140,37 @@ public final class RecoverCommand implements Callable<Integer> {
                                     + " murmur.cluster.nodes names it.");
             out.flush();
             return isDone ? ExitCode.OK : ExitCode.FAILURE;
+        }
+    }
+
+    /// Compares the rows of the remaining nodes, prints where they differ, and returns the replicas to discard.
+    private String chooseRows(NodeClient client, String query, PrintWriter out)
+            throws CommandFailed, InterruptedException {
+        String comparison = query + "&compare=" + new SecureRandom().nextLong();
+        long deadlineNanos = System.nanoTime() + waitTime.toNanos();
+        RowDisputes rows;
+        try (NodeClient slowClient = nodeOptions.connect(client.address(), AUDIT_TIMEOUT)) {
+            do {
+                rows = slowClient.get(comparison, StatusJson::readRecovery).rows();
+            } while (rows != null && rows.unfinished() > 0 && System.nanoTime() < deadlineNanos);
+        }
+        if (rows == null && !trusted.isEmpty()) {
+            throw new CommandFailed(ExitCode.FAILURE, "Not done: --trust needs a comparison. " + NOT_COMPARED);
+        } else if (rows == null) {
+            out.println(NOT_COMPARED);
+            return "";
+        }
+        RowChoice choice = new RowChoice(rows, trusted);
+        choice.check(remainingNames);
+        out.print(choice.text());
+        return choice.discardParameter();
+    }
+
+    private RecoveryDocument declare(NodeClient client, String query, String discard)
+            throws CommandFailed, InterruptedException {
+        try (NodeClient slowClient = nodeOptions.connect(client.address(), AUDIT_TIMEOUT)) {
+            return slowClient.post(
+                    query + "&discard=" + URLEncoder.encode(discard, StandardCharsets.UTF_8), StatusJson::readRecovery);
         }
     }
 

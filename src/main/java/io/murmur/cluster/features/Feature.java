@@ -162,6 +162,10 @@ public enum Feature {
     /// The setting `changes` can suspend a feed, and a Raft group stores since when it is suspended.
     SUSPENDED_FEEDS(20),
 
+    /// An audit can cover the Paxos registers of absent keys, and can compare and discard the survivors of a loss.
+    AUDIT_SCOPES(20),
+    /// An epoch can hold the highest fencing token of the namespaces that plans have changed.
+    TOKEN_FLOOR(20),
     /// Linked clusters tell each other which evictable keys their clients read.
     LINKED_READS(20),
 

@@ -34,6 +34,7 @@ final class NextEpoch {
     Planning.@Nullable Plan plan;
     String outcome;
     RepairRecord repairs;
+    long tokenFloor;
 
     NextEpoch(FormedCluster lastEpoch, Viewpoint viewpoint) {
         this.lastEpoch = lastEpoch;
@@ -48,6 +49,7 @@ final class NextEpoch {
         this.plan = lastEpoch.planning().plan();
         this.outcome = lastEpoch.planning().outcome();
         this.repairs = lastEpoch.planning().repairs();
+        this.tokenFloor = lastEpoch.planning().tokenFloor();
         this.replicaSets = ContactOrder.replicaSetsOf(lastEpoch.partitionMap());
     }
 
@@ -160,7 +162,7 @@ final class NextEpoch {
                 new FormedCluster.Stewards(
                         chooseStewards(map.nodes()), 0, lastEpoch.stewards().recovery()),
                 lost,
-                new Planning(draft, plan, outcome, repairs.withRemoved(stillRemoved())),
+                new Planning(draft, plan, outcome, repairs.withRemoved(stillRemoved()), tokenFloor),
                 lastEpoch.placement(),
                 lastEpoch.functions(),
                 lastEpoch.links());

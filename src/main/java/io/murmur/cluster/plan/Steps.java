@@ -40,7 +40,14 @@ public final class Steps {
     ///
     /// @param emptyEpoch the last epoch in which the node held no rows for other nodes
     /// @param keySearch the result of the node's search so far, see [#mustSearchForKeys]
-    public record NodeProgress(Moves.Done done, long emptyEpoch, KeySearchResult keySearch) {}
+    /// @param lastToken the highest fencing token that the searched namespace has issued, or 0
+    public record NodeProgress(Moves.Done done, long emptyEpoch, KeySearchResult keySearch, long lastToken) {
+
+        /// Creates the progress of a node that has found no fencing token.
+        public NodeProgress(Moves.Done done, long emptyEpoch, KeySearchResult keySearch) {
+            this(done, emptyEpoch, keySearch, 0);
+        }
+    }
 
     private Steps() {}
 
@@ -109,7 +116,7 @@ public final class Steps {
                 awaited.remove(self);
             }
             next.plan = plan.withAwaited(awaited);
-            endIfDone(next, plan, progress.keySearch());
+            endIfDone(next, plan, progress);
         }
         boolean isUnchanged = next.replicaSets.equals(map.replicaSets())
                 && next.members.size() == lastEpoch.members().size()
@@ -133,7 +140,8 @@ public final class Steps {
                         .equals(progress.done().caughtUp().get(partition)));
     }
 
-    private static void endIfDone(NextEpoch next, Planning.Plan plan, KeySearchResult keySearch) {
+    private static void endIfDone(NextEpoch next, Planning.Plan plan, NodeProgress progress) {
+        KeySearchResult keySearch = progress.keySearch();
         boolean isUnfinished = Moves.remainingMoves(next.map(), plan.target()) > 0
                 || !plan.awaited().isEmpty()
                 || !next.awaitingReplacement().isEmpty()
@@ -151,6 +159,7 @@ public final class Steps {
                                     + ":\", so that namespace was not added.");
         } else {
             next.rules = plan.rules();
+            next.tokenFloor = Math.max(next.tokenFloor, progress.lastToken());
             next.endPlan(DONE + describe(plan) + ".");
         }
     }

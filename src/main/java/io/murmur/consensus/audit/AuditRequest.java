@@ -3,10 +3,12 @@ package io.murmur.consensus.audit;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupMessage.AskDigests;
 import io.murmur.consensus.group.message.GroupMessage.AskHeld;
+import io.murmur.consensus.group.message.GroupMessage.AskLogEnd;
 import io.murmur.consensus.group.message.GroupMessage.AuditMessage;
 import io.murmur.consensus.group.message.GroupMessage.Condition;
 import io.murmur.consensus.group.message.GroupMessage.Digests;
 import io.murmur.consensus.group.message.GroupMessage.Held;
+import io.murmur.consensus.group.message.GroupMessage.LogEnd;
 import io.murmur.consensus.group.message.GroupMessage.ReplicaStatus;
 import io.murmur.consensus.group.message.GroupMessage.ToAuditor;
 import io.murmur.machine.NodeId;
@@ -96,7 +98,8 @@ final class AuditRequest {
     private boolean isExpectedReply(ToAuditor answer) {
         return switch (message) {
             case AskDigests _ -> answer instanceof Digests;
-            case AskHeld(_, var keys) ->
+            case AskLogEnd _ -> answer instanceof LogEnd;
+            case AskHeld(_, var keys, _) ->
                 // A reply may cover only the first of the requested keys. A healthy replica returns at least one row.
                 answer instanceof Held held
                         && held.rows().size() <= keys.size()

@@ -2,6 +2,7 @@ package io.murmur.consensus.audit;
 
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage.HeldRow;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.Collections;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// The result of comparing the replicas of one group.
 ///
@@ -69,10 +71,23 @@ public record ComparedReplicas(
     public record Replica(State state, long applied) {}
 
     /// A key whose value differs between replicas, with the row that each replica holds.
-    public record DifferingKey(Key key, SortedMap<NodeId, HeldRow> held) {
+    ///
+    /// @param rivals for a Raft replica, the other replicas whose rows contradict its own. A replica that has
+    ///     another row only because it is behind is no rival
+    public record DifferingKey(Key key, SortedMap<NodeId, HeldRow> held, SortedMap<NodeId, List<NodeId>> rivals) {
+
+        public DifferingKey(Key key, SortedMap<NodeId, HeldRow> held) {
+            this(key, held, new TreeMap<>());
+        }
 
         public DifferingKey {
+            rivals = Collections.unmodifiableSortedMap(new TreeMap<>(rivals));
             held = Collections.unmodifiableSortedMap(new TreeMap<>(held));
+        }
+
+        /// Returns what the row stores, or null if it is the row of a client's key.
+        public @Nullable String hiddenPurpose() {
+            return HiddenKeys.isHidden(key) ? HiddenKeys.purposeOf(key) : null;
         }
     }
 }

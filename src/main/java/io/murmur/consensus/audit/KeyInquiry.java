@@ -5,6 +5,7 @@ import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage.AskHeld;
 import io.murmur.consensus.group.message.GroupMessage.Held;
+import io.murmur.consensus.group.message.GroupMessage.Scope;
 import io.murmur.consensus.group.message.GroupMessage.ToAuditor;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -76,8 +77,8 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
     /// up to index `applied`.
     private void requestRows(long applied, Now now, Outputs<?> out) {
         long number = correlations.next();
-        AuditRequest nextRequest =
-                new AuditRequest(number, new AskHeld(number, List.of(key)), applied, hasLog, remaining, responsive);
+        AuditRequest nextRequest = new AuditRequest(
+                number, new AskHeld(number, List.of(key), Scope.KEYS), applied, hasLog, remaining, responsive);
         request = nextRequest;
         nextRequest.send(now, out);
     }

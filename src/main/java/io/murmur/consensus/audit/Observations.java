@@ -99,6 +99,27 @@ final class Observations {
         return one.applied() <= other.applied() ? contradict(one, other) : contradict(other, one);
     }
 
+    /// Returns for each replica the other replicas whose reports contradict one of its own.
+    SortedMap<NodeId, List<NodeId>> rivals() {
+        SortedMap<NodeId, List<NodeId>> rivals = new TreeMap<>();
+        for (NodeId replica : latestRows.keySet()) {
+            rivals.put(
+                    replica,
+                    latestRows.keySet().stream()
+                            .filter(other -> areRivals(replica, other))
+                            .toList());
+        }
+        return rivals;
+    }
+
+    private boolean areRivals(NodeId one, NodeId other) {
+        return !one.equals(other)
+                && observations.stream()
+                        .filter(item -> item.replica().equals(one))
+                        .anyMatch(item -> observations.stream()
+                                .anyMatch(rival -> rival.replica().equals(other) && contradictInAnyOrder(item, rival)));
+    }
+
     /// Returns whether two reports differ although they must be equal. They must be equal if both were read at the
     /// same log index, or if the later row had already been written at the index of the earlier report.
     private static boolean contradict(Observation earlier, Observation later) {

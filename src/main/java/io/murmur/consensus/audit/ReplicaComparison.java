@@ -4,11 +4,14 @@ import io.murmur.consensus.audit.ComparedReplicas.DifferingKey;
 import io.murmur.consensus.audit.ComparedReplicas.Replica;
 import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupMessage.AskDigests;
 import io.murmur.consensus.group.message.GroupMessage.AskHeld;
 import io.murmur.consensus.group.message.GroupMessage.Digests;
 import io.murmur.consensus.group.message.GroupMessage.Held;
+import io.murmur.consensus.group.message.GroupMessage.LogEnd;
 import io.murmur.consensus.group.message.GroupMessage.RowDigest;
+import io.murmur.consensus.group.message.GroupMessage.Scope;
 import io.murmur.consensus.group.message.GroupMessage.ToAuditor;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -64,6 +67,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     private final GroupId group;
     private final boolean hasLog;
     private final boolean comparesRows;
+    private final Scope scope;
     private final Correlations correlations;
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
     /// The replicas that still take part in the comparison.
@@ -111,6 +115,19 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
             boolean comparesRows,
             Set<NodeId> skipped,
             Correlations correlations) {
+        this(group, hasLog, members, comparesRows, Scope.KEYS, skipped, correlations);
+    }
+
+    /// Creates a comparison with another scope than [Scope#KEYS].
+    public ReplicaComparison(
+            GroupId group,
+            boolean hasLog,
+            Collection<NodeId> members,
+            boolean comparesRows,
+            Scope scope,
+            Set<NodeId> skipped,
+            Correlations correlations) {
+        this.scope = scope;
         this.group = group;
         this.hasLog = hasLog;
         this.comparesRows = comparesRows;
@@ -139,22 +156,20 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     private void requestPage(Now now, Outputs<?> out) {
         long requestId = correlations.next();
         sendRequest(
-                Phase.PAGE,
-                new AuditRequest(
-                        requestId, new AskDigests(requestId, pageStartExclusive), 0, hasLog, remaining, responsive),
-                now,
-                out);
+                Phase.PAGE, newRequest(requestId, new AskDigests(requestId, pageStartExclusive, scope), 0), now, out);
     }
 
     /// Requests the rows of the keys whose digests have differed.
     private void checkSuspects(Phase nextPhase, long applied, Now now, Outputs<?> out) {
         long requestId = correlations.next();
         List<Key> keys = List.copyOf(suspects.keySet());
-        sendRequest(
-                nextPhase,
-                new AuditRequest(requestId, new AskHeld(requestId, keys), applied, hasLog, remaining, responsive),
-                now,
-                out);
+        sendRequest(nextPhase, newRequest(requestId, new AskHeld(requestId, keys, scope), applied), now, out);
+    }
+
+    private AuditRequest newRequest(long requestId, GroupMessage.AuditMessage message, long applied) {
+        // Survivors may have no leader, and then never reach the same log entry.
+        boolean hasLeader = hasLog && scope != Scope.SURVIVORS;
+        return new AuditRequest(requestId, message, hasLeader ? applied : 0, hasLeader, remaining, responsive);
     }
 
     private void sendRequest(Phase nextPhase, AuditRequest auditRequest, Now now, Outputs<?> out) {
@@ -208,6 +223,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
             switch (one.getValue()) {
                 case Digests digests -> pages.add(digests);
                 case Held shown -> held.put(one.getKey(), shown);
+                case LogEnd _ -> {}
             }
         }
         boolean isPageDone;
@@ -296,7 +312,8 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
                         answer.getKey(), reply.status().applied(), reply.rows().get(rowIndex));
             }
             if (hasLog ? observations.isContradictory() : checkCount >= CHECKS_MAX && !observations.isKeepingUp()) {
-                differing.put(one.getKey(), new DifferingKey(one.getKey(), observations.latestRows()));
+                differing.put(
+                        one.getKey(), new DifferingKey(one.getKey(), observations.latestRows(), observations.rivals()));
                 Map<NodeId, Long> odd = observations.outvoted(Quorums.majorityOf(replicas.size()));
                 odd.forEach(outvoted::putIfAbsent);
                 // The second check may show which replica is the odd one.

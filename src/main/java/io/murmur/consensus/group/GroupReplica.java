@@ -174,6 +174,20 @@ public final class GroupReplica {
                 raft.isLeader() && !raft.isReady() ? null : raft.leader());
     }
 
+    /// Returns this replica's status for a comparison of the survivors of a loss. A replica that was restored
+    /// cannot serve, but its rows are those of some log entry.
+    public GroupMessage.ReplicaStatus statusAsSurvivor() {
+        boolean isWhole = !raft.hasWrongRows() && (snapshot == null || (snapshot.isConsistent() && !hasSnapshot()));
+        return new GroupMessage.ReplicaStatus(
+                appliedIndex, isWhole ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING, null);
+    }
+
+    /// Returns the reply that says where this replica's log ends.
+    public GroupMessage.LogEnd logEnd(long requestId, long generation) {
+        var status = new GroupMessage.ReplicaStatus(appliedIndex, GroupMessage.Condition.WHOLE, null);
+        return new GroupMessage.LogEnd(requestId, status, generation, raft.termAt(raft.lastIndex()), raft.lastIndex());
+    }
+
     /// Returns whether this replica has all rows of its group.
     private boolean isComplete() {
         return raft.isMember() && !raft.needsSnapshot() && !hasSnapshot() && !raft.hasWrongRows();

@@ -252,6 +252,10 @@ final class Execution {
         return openWorkspace(new Register(key, registers.find(key)), 0);
     }
 
+    long tokenFloor() {
+        return settings.environment().tokenFloor();
+    }
+
     private Workspace openWorkspace(Register register, long lastToken) {
         StoredKeys stored = new StoredKeys() {
             private boolean hasStartTime;

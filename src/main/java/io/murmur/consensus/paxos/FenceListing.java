@@ -23,7 +23,7 @@ public final class FenceListing implements GroupTask.Work {
     ///
     /// The reply has four elements:
     /// 1. the last key of the page, or nil if there are no more pages,
-    /// 2. the highest token of these registers and of all purged registers,
+    /// 2. the highest token of these registers, of all purged registers, and the token floor,
     /// 3. a key and a token for each fence, and
     /// 4. a key and its [encoded][StoredReply#encode] replies for each key that has any, since version 0.8.
     public static final String COMMAND = "KV.FENCES";
@@ -45,6 +45,7 @@ public final class FenceListing implements GroupTask.Work {
         this.proposer = proposer;
         this.execution = execution;
         this.task = task;
+        this.lastToken = execution.tokenFloor();
         Key startAfter = request.size() > 1 ? Key.ofOwned(request.bytesAt(1)) : Key.beforeHash(0);
         var rows = new WantedRows(startAfter, PAGE_ROWS, Key.ALL_DATABASES);
         // Only this replica sends values. The others send just their ballots, which are enough to check for

@@ -7,6 +7,7 @@ import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.snapshot.RowSummaries;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
@@ -113,9 +114,19 @@ public final class PaxosReplica {
         return acceptor.isVoter() && sweeps.isDurable(synced);
     }
 
-    /// Returns the private keyspace that is stored in the row of a key.
-    public static StoredKeys contentOf(Key key, Row row) {
-        return new Register(key, Proposal.fromRow(row))::find;
+    /// Returns the reader of the private keyspaces that are stored in the rows of a Paxos group.
+    public static RowSummaries.Contents contents() {
+        return new RowSummaries.Contents() {
+            @Override
+            public StoredKeys of(Key key, Row row) {
+                return new Register(key, Proposal.fromRow(row))::find;
+            }
+
+            @Override
+            public boolean hasHiddenRows(Key key, Row row) {
+                return !new Register(key, Proposal.fromRow(row)).isEmpty();
+            }
+        };
     }
 
     // Sizes.

@@ -167,6 +167,12 @@ public interface CommandEnvironment {
         return true;
     }
 
+    /// Returns the fencing token that all new tokens exceed, because other groups may have issued it for the same
+    /// keys.
+    default long tokenFloor() {
+        return 0;
+    }
+
     /// Returns whether all nodes have the conditional commands and stream deletions of Redis 8 and Valkey.
     default boolean hasConditionalCommands() {
         return true;

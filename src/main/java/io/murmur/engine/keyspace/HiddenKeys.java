@@ -75,6 +75,18 @@ public final class HiddenKeys {
         return key.database() >= Key.DATABASES;
     }
 
+    /// Returns what a hidden row stores, in words for operators.
+    public static String purposeOf(Key hidden) {
+        return switch (hidden.database()) {
+            case FENCES -> "fence";
+            case STORED_REPLIES, LAST_OPERATIONS -> "reply of KV.ONCE";
+            case SCRIPTS -> "script";
+            case REGISTERS -> hidden.equals(KEYLESS) ? "loaded scripts" : "internal row";
+            case PAGES, GARBAGE -> "page of a large value";
+            default -> "internal row";
+        };
+    }
+
     /// Returns the row that stores the reply to a `KV.ONCE`.
     public static Key storedReply(byte[] operationId) {
         return Key.inDatabase(STORED_REPLIES, operationId);

@@ -31,7 +31,7 @@ final class Tokens {
     /// Issues a new token. The stored counter guarantees that it exceeds all earlier tokens, regardless of the
     /// clocks. The token is also derived from the time, which matters only if the counter was lost.
     static long issue(Workspace workspace, Safeguards safeguards) {
-        long lastToken = safeguards.has(Safeguard.TOKEN_EXCEEDS_LAST) ? read(workspace, HiddenKeys.LAST_TOKEN) : 0;
+        long lastToken = safeguards.has(Safeguard.TOKEN_EXCEEDS_LAST) ? last(workspace) : 0;
         long millisMin = workspace.environment().hasSizeLimits() ? MILLIS_MIN : 0;
         long millis = safeguards.has(Safeguard.TOKEN_FOLLOWS_TIME)
                 ? Math.clamp(workspace.wallMillis(), millisMin, MILLIS_MAX)
@@ -46,11 +46,16 @@ final class Tokens {
 
     /// Ensures that all later tokens exceed `token`. Returns the last token, which never decreases.
     static long raise(Workspace workspace, long token) {
-        long lastToken = read(workspace, HiddenKeys.LAST_TOKEN);
+        long lastToken = last(workspace);
         if (token > lastToken) {
             write(workspace, HiddenKeys.LAST_TOKEN, token);
         }
         return Math.max(lastToken, token);
+    }
+
+    private static long last(Workspace workspace) {
+        return Math.max(
+                read(workspace, HiddenKeys.LAST_TOKEN), workspace.environment().tokenFloor());
     }
 
     /// Parses the token in argument `index`.

@@ -14,6 +14,7 @@ import io.murmur.resp.FeedNames;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,7 +26,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Searches for existing keys of a namespace that a plan adds or removes, or whose protocol a plan changes. Such a plan
-/// would hide these keys. Thread-safe.
+/// would hide these keys. If there are none, it also reads the last fencing token of the groups that had the
+/// namespace's keys, because other groups will issue their next tokens. Thread-safe.
 public final class PrefixSearch {
 
     private static final int PAGE_KEYS = 1_000;
@@ -43,7 +45,24 @@ public final class PrefixSearch {
         CompletionStage<List<ComparedReplicas>> compare(String namespace, long ticket);
     }
 
+    /// Reads the fencing tokens of Raft and Paxos groups.
+    public interface Tokens {
+
+        /// Returns the highest token of the namespace to which `example` belongs, or 0 if it has issued none. The
+        /// result is empty if a group has not replied. Blocks.
+        OptionalLong lastTokenOf(Key example);
+    }
+
+    /// The result of a search.
+    ///
+    /// @param lastToken the highest fencing token that the namespace has issued; 0 unless it has no keys
+    public record Findings(Steps.KeySearchResult keys, long lastToken) {
+
+        public static final Findings UNKNOWN = new Findings(Steps.KeySearchResult.UNKNOWN, 0);
+    }
+
     private final ClientOperations operations;
+    private final Tokens tokens;
     private final Comparison comparison;
     private final Safeguards safeguards;
     private final NamespaceSource namespaces;
@@ -54,17 +73,19 @@ public final class PrefixSearch {
     /// A search and its result.
     ///
     /// @param planEpoch the epoch of the first partition, which the commit of each such plan raises
-    private record Search(long planEpoch, CompletableFuture<Steps.KeySearchResult> result) {}
+    private record Search(long planEpoch, CompletableFuture<Findings> result) {}
 
     /// @param databaseCount the number of databases in use
     public PrefixSearch(
             ClientOperations operations,
             Comparison comparison,
+            Tokens tokens,
             NamespaceSource namespaces,
             int partitionCount,
             IntSupplier databaseCount,
             Safeguards safeguards) {
         this.comparison = comparison;
+        this.tokens = tokens;
         this.safeguards = safeguards;
         this.namespaces = namespaces;
         this.operations = operations;
@@ -76,21 +97,30 @@ public final class PrefixSearch {
     /// starts the search. A call after a failed search starts it again.
     ///
     /// @param commandMillis how long writes that began before the keys were reserved may still be in flight
-    public Steps.KeySearchResult resultFor(FormedCluster formed, long commandMillis) {
+    public Findings resultFor(FormedCluster formed, long commandMillis) {
         long planEpoch = formed.partitionMap().epochOf(0);
         String name = Objects.requireNonNull(formed.reservedNamespace());
         Search search = lastSearch;
         if (search == null
                 || search.planEpoch() != planEpoch
-                || (search.result().isDone() && search.result().join() == Steps.KeySearchResult.UNKNOWN)) {
+                || (search.result().isDone() && search.result().join().equals(Findings.UNKNOWN))) {
             boolean isFirst = search == null || search.planEpoch() != planEpoch;
             Executor delayed = CompletableFuture.delayedExecutor(
                     isFirst ? commandMillis : RETRY_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
-            search = new Search(
-                    planEpoch, CompletableFuture.supplyAsync(() -> searchAllReplicas(name, formed), delayed));
+            search = new Search(planEpoch, CompletableFuture.supplyAsync(() -> examine(name, formed), delayed));
             lastSearch = search;
         }
-        return search.result().getNow(Steps.KeySearchResult.UNKNOWN);
+        return search.result().getNow(Findings.UNKNOWN);
+    }
+
+    /// Searches a namespace whose writes have stopped, and reads its last token if it has no keys. Blocks.
+    Findings examine(String name, FormedCluster formed) {
+        Steps.KeySearchResult keys = searchAllReplicas(name, formed);
+        if (keys != Steps.KeySearchResult.FREE || !safeguards.has(Safeguard.KEEP_TOKEN_FLOOR)) {
+            return new Findings(keys, 0);
+        }
+        OptionalLong lastToken = tokens.lastTokenOf(Key.of(name + ":"));
+        return lastToken.isPresent() ? new Findings(keys, lastToken.getAsLong()) : Findings.UNKNOWN;
     }
 
     /// Searches a namespace whose writes have stopped. The result is `FREE` only if every replica confirms it.

@@ -9,6 +9,7 @@ import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.NodeId;
 import io.murmur.server.http.RecoveryService;
+import io.murmur.server.http.SurvivingRows;
 import io.murmur.server.http.status.RecoveryDocument;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public final class RecoveryHandler implements RecoveryService {
     private final LongSupplier newestWriteTime;
     private final IntSupplier sourcesNeeded;
     private final Service serviceCheck;
+    private final SurvivingRows rows;
     private final SecureRandom random = new SecureRandom();
 
     /// Creates the service for a member of a cluster.
@@ -57,7 +59,9 @@ public final class RecoveryHandler implements RecoveryService {
             Supplier<@Nullable MembershipView> members,
             LongSupplier newestWriteTime,
             IntSupplier sourcesNeeded,
-            Service serviceCheck) {
+            Service serviceCheck,
+            SurvivingRows rows) {
+        this.rows = rows;
         this.serviceCheck = serviceCheck;
         this.cluster = cluster;
         this.recovery = recovery;
@@ -89,7 +93,14 @@ public final class RecoveryHandler implements RecoveryService {
                 lastRecovery.survivors().size(),
                 recovery.supersededBy(),
                 waitsFor,
-                formed.namesWithLostDirectory());
+                formed.namesWithLostDirectory(),
+                rows.spreadNamespaces(),
+                null);
+    }
+
+    @Override
+    public SurvivingRows rows() {
+        return rows;
     }
 
     @Override

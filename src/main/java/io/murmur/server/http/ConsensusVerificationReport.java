@@ -98,6 +98,6 @@ final class ConsensusVerificationReport {
                                 row.index(), HexFormat.of().toHexDigits(row.digest())));
             }
         });
-        return new ConsensusVerification.Key(Preview.of(differing.key()), rowsByReplica);
+        return new ConsensusVerification.Key(Preview.of(differing), rowsByReplica);
     }
 }

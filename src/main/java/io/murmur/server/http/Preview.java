@@ -1,5 +1,6 @@
 package io.murmur.server.http;
 
+import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.machine.Key;
 import java.util.HexFormat;
 
@@ -25,6 +26,12 @@ final class Preview {
         }
         String name = ofName(key);
         return key.database() == 0 ? name : name + " (database " + key.database() + ")";
+    }
+
+    /// Formats a key whose replicas differ. A hidden row is followed by what it stores.
+    static String of(ComparedReplicas.DifferingKey differing) {
+        String purpose = differing.hiddenPurpose();
+        return purpose == null ? of(differing.key()) : (ofName(differing.key()) + " (" + purpose + ")").strip();
     }
 
     /// Formats a key without its database.

@@ -22,4 +22,7 @@ public interface RecoveryService {
     /// @return null on success, or else a message that says what prevents it
     @Nullable
     String declareOthersLost(List<String> survivors, boolean shouldApply);
+
+    /// Returns the service that compares the rows of the survivors.
+    SurvivingRows rows();
 }

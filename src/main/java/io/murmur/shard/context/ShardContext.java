@@ -33,4 +33,9 @@ public interface ShardContext {
 
     /// Delivers a published message or a keyspace event to this node's subscribers.
     void deliver(Notice notice);
+
+    /// Returns whether all nodes know the scopes of audits.
+    default boolean hasAuditScopes() {
+        return true;
+    }
 }

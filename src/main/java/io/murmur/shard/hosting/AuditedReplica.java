@@ -6,6 +6,7 @@ import io.murmur.consensus.group.message.GroupMessage.Condition;
 import io.murmur.consensus.group.message.GroupMessage.Digests;
 import io.murmur.consensus.group.message.GroupMessage.Held;
 import io.murmur.consensus.group.message.GroupMessage.ReplicaStatus;
+import io.murmur.consensus.group.message.GroupMessage.Scope;
 import io.murmur.consensus.group.snapshot.RowSummaries;
 import io.murmur.machine.NodeId;
 import io.murmur.shard.rows.DetachedPage;
@@ -35,7 +36,7 @@ final class AuditedReplica {
     }
 
     void serve(NodeId from, AskDigests request) {
-        ReplicaStatus initialStatus = status();
+        ReplicaStatus initialStatus = status(request.scope());
         if (initialStatus.condition() != Condition.WHOLE) {
             host.send(from, new Digests(request.requestId(), initialStatus, List.of(), null));
             return;
@@ -67,7 +68,7 @@ final class AuditedReplica {
 
     void serve(NodeId from, AskHeld request) {
         files.read(() -> request.keys().forEach(rows::load), () -> {
-            ReplicaStatus status = status();
+            ReplicaStatus status = status(request.scope());
             Held held;
             try {
                 held = status.condition() == Condition.WHOLE
@@ -82,10 +83,11 @@ final class AuditedReplica {
 
     /// Returns the status that this replica reports. A node that knows of corrupt rows reports all its replicas as
     /// unreadable. It may soon discard them, so `DamageRepair` on other nodes must not rely on them.
-    private ReplicaStatus status() {
-        return isDamaged.getAsBoolean()
-                ? asUnreadable(host.group().status())
+    private ReplicaStatus status(Scope scope) {
+        ReplicaStatus status = scope == Scope.SURVIVORS
+                ? host.group().statusAsSurvivor()
                 : host.group().status();
+        return isDamaged.getAsBoolean() ? asUnreadable(status) : status;
     }
 
     private static ReplicaStatus asUnreadable(ReplicaStatus status) {

@@ -1,12 +1,16 @@
 package io.murmur.shard.hosting;
 
 import io.murmur.consensus.audit.ComparedReplicas;
+import io.murmur.consensus.audit.ComparedSurvivors;
 import io.murmur.consensus.audit.Inquiry;
 import io.murmur.consensus.audit.KeyInquiry;
 import io.murmur.consensus.audit.ReplicaComparison;
+import io.murmur.consensus.audit.ReplicaDiscard;
 import io.murmur.consensus.audit.ShownKey;
+import io.murmur.consensus.audit.SurvivorComparison;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupMessage.Scope;
 import io.murmur.consensus.group.message.GroupMessage.ToAuditor;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -18,12 +22,14 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -37,24 +43,33 @@ public final class Audits implements Ticking {
     /// The time after which an audit reports, even if it is unfinished. Idle HTTP connections are closed after 30 s.
     private static final int REPORT_TIMEOUT_MILLIS = 25_000;
 
+    /// The time after which an unfinished comparison of survivors reports.
+    private static final int SURVIVORS_REPORT_MILLIS = 5_000;
+
     /// How long a comparison keeps running after a partial report, while it waits for another call with its ticket.
     private static final int UNCLAIMED_MILLIS = 15_000;
 
     private final Peers peers;
     private final Batch batch;
     private final Predicate<GroupId> hasLog;
+    private final BooleanSupplier hasScopes;
     private final DialogueTable dialogues;
     private final List<Audit<?>> audits = new ArrayList<>();
     /// The running comparisons that a later call can resume, by their ticket.
     private final Map<Ticket, Audit<ComparedReplicas>> tickets = new LinkedHashMap<>();
 
+    /// The same for the comparisons of survivors.
+    private final Map<Ticket, Audit<ComparedSurvivors>> survivorTickets = new LinkedHashMap<>();
+
     private record Ticket(long number, List<GroupId> groups, boolean comparesRows) {}
 
     /// Creates the audits of one process.
     ///
+    /// @param hasScopes whether all nodes know the scopes of audits
     /// @param nanos a clock reading, which distinguishes the request ids of this process from those of earlier
     ///     processes
-    Audits(Peers peers, Batch batch, Predicate<GroupId> hasLog, long nanos) {
+    Audits(Peers peers, Batch batch, Predicate<GroupId> hasLog, BooleanSupplier hasScopes, long nanos) {
+        this.hasScopes = hasScopes;
         this.hasLog = hasLog;
         this.peers = peers;
         this.batch = batch;
@@ -196,7 +211,43 @@ public final class Audits implements Ticking {
         Set<NodeId> skipped = unreachableAmong(replicas);
         // Skip the nodes that did not reply for an earlier group, so that the audit waits for each of them only once.
         earlierReports.forEach(report -> skipped.addAll(report.silentReplicas()));
-        return new ReplicaComparison(group, hasLog.test(group), replicas, comparesRows, skipped, dialogues.open());
+        Scope scope = !hasLog.test(group) && hasScopes.getAsBoolean() ? Scope.REGISTERS : Scope.KEYS;
+        return new ReplicaComparison(
+                group, hasLog.test(group), replicas, comparesRows, scope, skipped, dialogues.open());
+    }
+
+    /// Compares the rows that the survivors of a loss have of the given Raft groups. It reports after a few
+    /// seconds, and continues when it is called again with the same ticket.
+    public void compareSurvivors(
+            List<GroupId> groups,
+            Set<NodeId> survivors,
+            long ticket,
+            CompletableFuture<List<ComparedSurvivors>> future) {
+        survivorTickets.values().retainAll(audits);
+        Audit<ComparedSurvivors> audit = survivorTickets.computeIfAbsent(
+                new Ticket(ticket, List.copyOf(groups), true),
+                _ -> new Audit<>(groups, (group, earlierReports) -> {
+                    List<NodeId> replicas = replicasOf(group).stream()
+                            .filter(survivors::contains)
+                            .toList();
+                    Set<NodeId> skipped = new TreeSet<>();
+                    earlierReports.forEach(
+                            report -> skipped.addAll(report.rows().silentReplicas()));
+                    return new SurvivorComparison(group, replicas, skipped, dialogues.open());
+                }));
+        audit.hasTicket = true;
+        audits.remove(audit);
+        begin(audit, SURVIVORS_REPORT_MILLIS, future);
+    }
+
+    /// Replaces Raft replicas with blank ones, and reports for each group whether its nodes have confirmed that.
+    ///
+    /// @param generations the replicas of each group that are to be discarded
+    public void discard(
+            SortedMap<GroupId, SortedMap<NodeId, Long>> generations, CompletableFuture<List<Boolean>> future) {
+        InquiryFactory<Boolean> inquiry =
+                (group, _) -> new ReplicaDiscard(Objects.requireNonNull(generations.get(group)), dialogues.open());
+        begin(new Audit<>(generations.keySet(), inquiry), REPORT_TIMEOUT_MILLIS, future);
     }
 
     /// Asks each replica of a group what it stores for `key`.

@@ -18,10 +18,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The table of the shard's groups. It holds the replicas that this node hosts, and a [CalledGroup] for every group
 /// of the cluster, through which this node's clients reach that group.
@@ -31,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 public final class GroupTable {
 
     private static final int TICK_MILLIS = 10;
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupTable.class);
 
     /// The number of shard ticks per tick of the replicas. Replicas tick less often, because their timeouts are
     /// long and there may be many of them.
@@ -61,6 +66,9 @@ public final class GroupTable {
 
     /// For each moving group in which this node has caught up, the epoch in which it caught up.
     private final Map<GroupId, Long> caughtUpEpochs = new ConcurrentHashMap<>();
+
+    /// How often `murmur recover` has discarded the replica of each group since this process started.
+    private final Map<GroupId, Integer> discards = new TreeMap<>();
 
     /// Notifies a replica of the last recovery. It is kept so that replicas that are created later are notified too.
     private Consumer<HostedGroup> recoveryNotification = _ -> {};
@@ -98,6 +106,7 @@ public final class GroupTable {
                 peers,
                 shared.batch(),
                 group -> protocols.of(group).kind() == GroupProtocol.RAFT,
+                dependencies.context()::hasAuditScopes,
                 shared.thread().nanos());
         this.comparisons = new RegularComparisons(
                 peers, shared.batch(), hosted, shared.thread().nanos());
@@ -276,6 +285,7 @@ public final class GroupTable {
                 audits.receive(item.group(), item.from(), reply);
                 comparisons.receive(item.group(), item.from(), reply);
             }
+            case GroupMessage.AskLogEnd request -> showOrDiscardLog(item.group(), item.from(), request);
             case GroupMessage.InDoubt doubt -> transactions.touch().receive(doubt);
             case Message other -> {
                 GroupHost host = hosted.get(item.group());
@@ -285,6 +295,26 @@ public final class GroupTable {
                     shared.batch().send(item.group(), item.from(), GroupReplica.declineAsNonReplica(submit));
                 }
             }
+        }
+    }
+
+    /// Replies with the end of a replica's log, unless the request says to discard the replica. A blank learner
+    /// then takes its place, as after the loss of its files, and replies when the request is resent.
+    private void showOrDiscardLog(GroupId group, NodeId from, GroupMessage.AskLogEnd request) {
+        GroupHost host = hosted.get(group);
+        // A generation is never 0, and differs from those of earlier processes.
+        long generation = (caller.start() << Integer.SIZE) + 1 + discards.getOrDefault(group, 0);
+        GroupMessage.LogEnd end = host == null ? null : host.group().logEnd(request.requestId(), generation);
+        if (end != null && request.discard() == generation) {
+            LOG.warn(
+                    "murmur recover has chosen the rows of other nodes for Raft group {}: this node discards its"
+                            + " replica",
+                    group);
+            discards.merge(group, 1, Integer::sum);
+            dropReplica(group);
+            updateReplica(group, peers.replicasOf(group), true);
+        } else if (end != null) {
+            shared.batch().send(group, from, end);
         }
     }
 

@@ -169,6 +169,16 @@ public interface HostedGroup {
     /// replicas.
     GroupMessage.ReplicaStatus status();
 
+    /// Returns the status for an audit with the scope [GroupMessage.Scope#SURVIVORS].
+    default GroupMessage.ReplicaStatus statusAsSurvivor() {
+        return status();
+    }
+
+    /// Returns the reply to [GroupMessage.AskLogEnd], or null if the protocol has no log.
+    default GroupMessage.@Nullable LogEnd logEnd(long requestId, long generation) {
+        return null;
+    }
+
     /// Returns the decoder that a report uses to read the replica's rows.
     default RowSummaries.Contents contents(Rows rows) {
         return RowSummaries.plainContents(rows);

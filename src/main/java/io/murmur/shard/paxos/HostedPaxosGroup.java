@@ -229,7 +229,7 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     @Override
     public RowSummaries.Contents contents(Rows rows) {
-        return PaxosReplica::contentOf;
+        return PaxosReplica.contents();
     }
 
     @Override

@@ -241,6 +241,16 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
+    public GroupMessage.ReplicaStatus statusAsSurvivor() {
+        return replica.statusAsSurvivor();
+    }
+
+    @Override
+    public GroupMessage.LogEnd logEnd(long requestId, long generation) {
+        return replica.logEnd(requestId, generation);
+    }
+
+    @Override
     public void endBatch() {
         if (isRemoved) {
             return;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class LossWarningTest {
 
     private static RecoveryDocument report(String node, @Nullable List<String> replaced) {
-        return new RecoveryDocument(1, node, "cluster", false, 1_000, 0, 0, null, null, replaced);
+        return new RecoveryDocument(1, node, "cluster", false, 1_000, 0, 0, null, null, replaced, null, null);
     }
 
     private static void assertPointsBeneathMounts(String text) {

@@ -42,6 +42,8 @@ final class AskedReplicas {
         final NodeId node;
         final MemoryRows rows = new MemoryRows(new TreeMap<>());
         long applied;
+        /// The number of log entries that the replica has not applied yet.
+        long unapplied;
         Condition condition = Condition.WHOLE;
 
         @Nullable
@@ -70,7 +72,7 @@ final class AskedReplicas {
         private @Nullable ToAuditor answer(Message asked) {
             ReplicaStatus standing = new ReplicaStatus(applied, condition, leader);
             return switch (asked) {
-                case AskDigests(var question, var after) -> {
+                case AskDigests(var question, var after, _) -> {
                     List<KeyedRow> page = rows.readPage(new WantedRows(after, PAGE_ROWS));
                     yield condition == Condition.WHOLE
                             ? RowSummaries.digests(
@@ -84,6 +86,8 @@ final class AskedReplicas {
                     condition == Condition.WHOLE
                             ? RowSummaries.held(held, standing, rows, RowSummaries.plainContents(rows))
                             : new Held(held.requestId(), standing, List.of());
+                case GroupMessage.AskLogEnd(var question, _) ->
+                    new GroupMessage.LogEnd(question, standing, 1, 1, applied + unapplied);
                 default -> null;
             };
         }

@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -73,6 +74,9 @@ final class NamespaceChanges {
     private final Map<NodeId, Set<Key>> leaderlessRows = new TreeMap<>();
     private final Map<Key, Place> acknowledged = new TreeMap<>();
     private final Set<GroupId> droppedGroups = new TreeSet<>();
+    /// The token counter of each group. All clocks stand at 0.
+    private final Map<GroupId, Long> counters = new TreeMap<>();
+    private final Map<Key, Long> lastTokens = new TreeMap<>();
     private Epoch latest;
 
     NamespaceChanges(long seed, Safeguards safeguards) throws BadSettings {
@@ -88,6 +92,7 @@ final class NamespaceChanges {
         search = new PrefixSearch(
                 (operation, _, receiver) -> receiver.onOutcome(list((ClientOperation.List) operation), null),
                 (_, _) -> CompletableFuture.completedFuture(List.of()),
+                this::lastTokenOf,
                 () -> latest.namespaces(),
                 PARTITIONS,
                 () -> 1,
@@ -146,8 +151,31 @@ final class NamespaceChanges {
             acknowledged.put(key, epoch.placeOf(key));
             if (epoch.groups().groupOf(key) == null) {
                 leaderlessRows.get(node).add(key);
+            } else {
+                issueToken(epoch, key);
             }
         }
+    }
+
+    private void issueToken(Epoch epoch, Key key) {
+        GroupId group = Objects.requireNonNull(epoch.groups().groupOf(key));
+        long token = Math.max(
+                        counters.getOrDefault(group, 0L),
+                        epoch.formed().planning().tokenFloor())
+                + 1;
+        counters.put(group, token);
+        Long previous = lastTokens.put(key, token);
+        if (previous != null && previous >= token) {
+            violations.add(key + " got the token " + token + " after " + previous);
+        }
+    }
+
+    private OptionalLong lastTokenOf(Key example) {
+        long highest = latest.groups().groupsAt(latest.namespaces().indexOf(example)).stream()
+                .mapToLong(group -> counters.getOrDefault(group, 0L))
+                .max()
+                .orElse(0);
+        return OptionalLong.of(highest);
     }
 
     private void delete(NodeId node, Key key) {
@@ -175,12 +203,12 @@ final class NamespaceChanges {
     private void advancePlan(NodeId node) throws BadSettings {
         FormedCluster formed = latest.formed();
         known.put(node, latest);
+        Moves.Done done = new Moves.Done(Steps.mustCatchUpAll(formed, node) ? catchUp(node) : Map.of(), Map.of());
+        PrefixSearch.Findings findings = Steps.mustSearchForKeys(formed, node)
+                ? search.examine(formed.reservedNamespace(), formed)
+                : PrefixSearch.Findings.UNKNOWN;
         var progress = new Steps.NodeProgress(
-                new Moves.Done(Steps.mustCatchUpAll(formed, node) ? catchUp(node) : Map.of(), Map.of()),
-                hintsOf(node).isEmpty() ? formed.epoch() : 0,
-                Steps.mustSearchForKeys(formed, node)
-                        ? search.searchAllReplicas(formed.reservedNamespace(), formed)
-                        : Steps.KeySearchResult.UNKNOWN);
+                done, hintsOf(node).isEmpty() ? formed.epoch() : 0, findings.keys(), findings.lastToken());
         FormedCluster next = Steps.next(formed, VIEWPOINT, node, progress);
         if (next != null) {
             decide(next);

@@ -28,6 +28,15 @@ final class NamespaceChangesTest {
         assertTrue(refusedRemovals >= seeds.minimum(100), refusedRemovals + " refused removals");
     }
 
+    @Test
+    void issuesALowerTokenUnlessTheFloorIsKept() throws BadSettings {
+        Set<String> violations = Set.of();
+        for (long seed = 0; seed < 30 && violations.isEmpty(); seed++) {
+            violations = new NamespaceChanges(seed, Safeguards.without(Safeguard.KEEP_TOKEN_FLOOR)).run().violations;
+        }
+        assertTrue(violations.toString().contains("got the token"), violations.toString());
+    }
+
     @Full
     @Test
     void hidesAKeyUnlessAllReplicasAreSearched() throws BadSettings {

@@ -22,6 +22,7 @@ import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -45,6 +46,7 @@ final class PrefixSearchTest {
                     receiver.onOutcome(pages.apply(requests.getLast()), null);
                 },
                 (_, _) -> CompletableFuture.completedFuture(List.of()),
+                _ -> OptionalLong.of(0),
                 new Namespaces(TestNamespace.active("default", 2, 2), List.of()),
                 PARTITIONS,
                 () -> DATABASES,
@@ -88,6 +90,7 @@ final class PrefixSearchTest {
         return new PrefixSearch(
                         (_, _, receiver) -> receiver.onOutcome(EMPTY, null),
                         (_, _) -> compared,
+                        _ -> OptionalLong.of(0),
                         new Namespaces(Namespace.raft("default", 2, true), List.of()),
                         PARTITIONS,
                         () -> 1,

@@ -229,7 +229,7 @@ final class EvictionWorkload {
         NavigableMap<Key, Row> rows = new TreeMap<>();
         registers.forEach((key, register) -> {
             for (Key row : List.of(key, HiddenKeys.fence(key))) {
-                Item item = PaxosReplica.contentOf(key, register).find(row);
+                Item item = PaxosReplica.contents().of(key, register).find(row);
                 if (item != null) {
                     rows.put(row, new Row(item, register.index()));
                 }

@@ -34,6 +34,7 @@ public final class ClusterFormat {
     private static final int HAS_REPAIRS = 8;
     private static final int HAS_LINKS = 16;
     private static final int HAS_ORIGIN = 32;
+    private static final int HAS_TOKEN_FLOOR = 64;
 
     private ClusterFormat() {}
 
@@ -63,13 +64,17 @@ public final class ClusterFormat {
                 | (hasFunctions ? HAS_FUNCTIONS : 0)
                 | (hasRepairs ? HAS_REPAIRS : 0)
                 | (hasLinks ? HAS_LINKS : 0)
-                | (hasOrigin ? HAS_ORIGIN : 0));
+                | (hasOrigin ? HAS_ORIGIN : 0)
+                | (planning.tokenFloor() > 0 ? HAS_TOKEN_FLOOR : 0));
         if (plan != null) {
             write(plan, out);
         }
         Texts.write(out, planning.outcome());
         if (hasRepairs) {
             write(planning.repairs(), out);
+        }
+        if (planning.tokenFloor() > 0) {
+            out.varint(planning.tokenFloor());
         }
         if (hasPlacement) {
             formed.placement().sites().writeTo(out);
@@ -107,7 +112,8 @@ public final class ClusterFormat {
             List<FormedCluster.Lost> lost =
                     readAll(in, _ -> new FormedCluster.Lost(readAttributes(readIdentity(in), in), Texts.read(in)));
             List<Planning.Change> draft = readAll(in, ClusterFormat::readChange);
-            int flags = in.count(HAS_PLAN | HAS_PLACEMENT | HAS_FUNCTIONS | HAS_REPAIRS | HAS_LINKS | HAS_ORIGIN);
+            int flags = in.count(
+                    HAS_PLAN | HAS_PLACEMENT | HAS_FUNCTIONS | HAS_REPAIRS | HAS_LINKS | HAS_ORIGIN | HAS_TOKEN_FLOOR);
             return new FormedCluster(
                     cluster,
                     terms,
@@ -120,7 +126,8 @@ public final class ClusterFormat {
                             draft,
                             (flags & HAS_PLAN) == 0 ? null : readPlan(in),
                             Texts.read(in),
-                            (flags & HAS_REPAIRS) == 0 ? RepairRecord.NONE : readRepairs(in)),
+                            (flags & HAS_REPAIRS) == 0 ? RepairRecord.NONE : readRepairs(in),
+                            (flags & HAS_TOKEN_FLOOR) == 0 ? 0 : in.varint()),
                     (flags & HAS_PLACEMENT) == 0 ? LeaderPlacement.NONE : readPlacement(in, map.epoch()),
                     (flags & HAS_FUNCTIONS) == 0 ? StoredFunctions.NONE : readFunctions(in, map.epoch()),
                     readLinks(flags, in));

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 /// @param plan the plan that is being executed; null if there is none
 /// @param outcome a message that says how the last plan ended; empty if there was none
 /// @param repairs the state of self-repair, which also starts plans
-public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, RepairRecord repairs) {
+/// @param tokenFloor the highest fencing token of the groups from which a plan has taken keys, or 0. All later tokens
+///     of the cluster exceed it
+public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, RepairRecord repairs, long tokenFloor) {
 
     public static final Planning NOTHING = new Planning(List.of(), null, "");
 
@@ -23,7 +25,7 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, 
 
     /// Creates the value for a cluster that has never used self-repair.
     public Planning(List<Change> draft, @Nullable Plan plan, String outcome) {
-        this(draft, plan, outcome, RepairRecord.NONE);
+        this(draft, plan, outcome, RepairRecord.NONE, 0);
     }
 
     /// One requested change.

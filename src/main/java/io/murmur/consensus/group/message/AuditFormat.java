@@ -5,17 +5,21 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.consensus.group.message.GroupMessage.AskDigests;
 import io.murmur.consensus.group.message.GroupMessage.AskHeld;
+import io.murmur.consensus.group.message.GroupMessage.AskLogEnd;
 import io.murmur.consensus.group.message.GroupMessage.AuditMessage;
 import io.murmur.consensus.group.message.GroupMessage.Condition;
 import io.murmur.consensus.group.message.GroupMessage.Digests;
 import io.murmur.consensus.group.message.GroupMessage.Held;
 import io.murmur.consensus.group.message.GroupMessage.HeldRow;
+import io.murmur.consensus.group.message.GroupMessage.LogEnd;
 import io.murmur.consensus.group.message.GroupMessage.ReplicaStatus;
 import io.murmur.consensus.group.message.GroupMessage.RowDigest;
+import io.murmur.consensus.group.message.GroupMessage.Scope;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes and decodes the messages with which `bin/murmur verify` compares replicas ([AuditMessage]). [GroupFormat]
@@ -26,13 +30,23 @@ final class AuditFormat {
     private static final int DIGESTS = 2;
     private static final int ASK_HELD = 3;
     private static final int HELD = 4;
+    private static final int ASK_LOG_END = 5;
+    private static final int LOG_END = 6;
+
+    /// The upper four bits of the type of a request are the index of its scope in this list.
+    private static final List<Scope> SCOPES = List.of(Scope.KEYS, Scope.REGISTERS, Scope.SURVIVORS);
+
+    private static final int SCOPE_SHIFT = 4;
 
     private AuditFormat() {}
 
     static void write(AuditMessage message, BytesWriter out) {
         switch (message) {
-            case AskDigests(var requestId, var after) ->
-                GroupFormat.writeKey(after, out.u8(ASK_DIGESTS).i64(requestId));
+            case AskDigests(var requestId, var after, var scope) ->
+                GroupFormat.writeKey(
+                        after,
+                        out.u8(ASK_DIGESTS | SCOPES.indexOf(scope) << SCOPE_SHIFT)
+                                .i64(requestId));
             case Digests(var requestId, var status, var rows, var upTo) -> {
                 write(status, out.u8(DIGESTS).i64(requestId));
                 out.varint(rows.size());
@@ -40,9 +54,17 @@ final class AuditFormat {
                         row -> out.bytes(row.key().bytes()).varint(row.index()).i64(row.digest()));
                 GroupFormat.writeKey(upTo, out);
             }
-            case AskHeld(var requestId, var keys) -> {
-                out.u8(ASK_HELD).i64(requestId).varint(keys.size());
+            case AskHeld(var requestId, var keys, var scope) -> {
+                out.u8(ASK_HELD | SCOPES.indexOf(scope) << SCOPE_SHIFT)
+                        .i64(requestId)
+                        .varint(keys.size());
                 keys.forEach(key -> out.bytes(key.bytes()));
+            }
+            case AskLogEnd(var requestId, var discard) ->
+                out.u8(ASK_LOG_END).i64(requestId).i64(discard);
+            case LogEnd(var requestId, var status, var generation, var term, var index) -> {
+                write(status, out.u8(LOG_END).i64(requestId));
+                out.i64(generation).varint(term).varint(index);
             }
             case Held(var requestId, var status, var rows) -> {
                 write(status, out.u8(HELD).i64(requestId));
@@ -80,17 +102,25 @@ final class AuditFormat {
     }
 
     static AuditMessage read(BytesReader in) {
-        int kind = in.u8();
+        int type = in.u8();
+        if (type >>> SCOPE_SHIFT >= SCOPES.size()) {
+            throw new MalformedBytes("unknown type of audit message: " + type);
+        }
+        Scope scope = SCOPES.get(type >>> SCOPE_SHIFT);
+        int kind = type & ((1 << SCOPE_SHIFT) - 1);
         long requestId = in.i64();
         return switch (kind) {
-            case ASK_DIGESTS -> new AskDigests(requestId, GroupFormat.readKey(in));
+            case ASK_DIGESTS -> new AskDigests(requestId, GroupFormat.readKey(in), scope);
             case DIGESTS ->
                 new Digests(
                         requestId,
                         readStatus(in),
                         StepFormat.readList(in, AuditFormat::readDigest),
                         GroupFormat.readKey(in));
-            case ASK_HELD -> new AskHeld(requestId, StepFormat.readList(in, reader -> Key.ofOwned(reader.bytes())));
+            case ASK_HELD ->
+                new AskHeld(requestId, StepFormat.readList(in, reader -> Key.ofOwned(reader.bytes())), scope);
+            case ASK_LOG_END -> new AskLogEnd(requestId, in.i64());
+            case LOG_END -> new LogEnd(requestId, readStatus(in), in.i64(), in.varint(), in.varint());
             case HELD -> new Held(requestId, readStatus(in), StepFormat.readList(in, AuditFormat::readHeldRow));
             default -> throw new MalformedBytes("unknown type of audit message: " + kind);
         };

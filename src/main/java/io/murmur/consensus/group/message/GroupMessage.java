@@ -253,18 +253,46 @@ public sealed interface GroupMessage extends Message {
     /// A message for comparing replicas. Each replica replies by itself, whether or not it is the leader.
     sealed interface AuditMessage extends GroupMessage {}
 
+    /// What an audit asks of the replicas. All scopes but the first need `Feature.AUDIT_SCOPES`.
+    enum Scope {
+        /// A row counts only if it holds its key. A Paxos register can exist without that.
+        KEYS,
+        /// A Paxos register also counts if it holds only a fence, replies of `KV.ONCE`, or scripts.
+        REGISTERS,
+        /// A Raft replica also shows its rows if it cannot serve, because it was restored or has no leader.
+        SURVIVORS
+    }
+
     /// Asks a replica for the digests of one page of its rows. A row that changes during the read may appear in its
     /// old or its new state.
     ///
     /// @param requestId the id of the request, which the reply repeats
     /// @param after the key after which the page starts, or null for the first page
-    record AskDigests(long requestId, @Nullable Key after) implements AuditMessage {}
+    record AskDigests(long requestId, @Nullable Key after, Scope scope) implements AuditMessage {}
 
     /// Asks a replica for the contents of some keys, all as of the same log entry.
-    record AskHeld(long requestId, List<Key> keys) implements AuditMessage {
+    record AskHeld(long requestId, List<Key> keys, Scope scope) implements AuditMessage {
 
         public AskHeld {
             keys = List.copyOf(keys);
+        }
+    }
+
+    /// Asks a Raft replica where its log ends.
+    ///
+    /// @param discard the [LogEnd#generation] that the node must first replace with a blank replica, or 0. A late
+    ///     copy of the request names an earlier generation, and so discards nothing
+    record AskLogEnd(long requestId, long discard) implements AuditMessage {}
+
+    /// The reply to [AskLogEnd].
+    ///
+    /// @param generation identifies the replica within its node's process. It grows by one when the replica is
+    ///     discarded
+    record LogEnd(long requestId, ReplicaStatus status, long generation, long term, long index) implements ToAuditor {
+
+        /// Returns whether this log would win an election against `other`, and so may have writes that it lacks.
+        public boolean isNewerThan(LogEnd other) {
+            return term > other.term || (term == other.term && index > other.index);
         }
     }
 

@@ -192,7 +192,9 @@ public final class Cuts {
             cut.freezeReply = new FrozenGroup(
                             cut.mark,
                             keys.wallMillis(),
-                            Pages.decodeCounter(rows.find(HiddenKeys.LAST_TOKEN)),
+                            Math.max(
+                                    Pages.decodeCounter(rows.find(HiddenKeys.LAST_TOKEN)),
+                                    keys.environment().tokenFloor()),
                             transactionIdsIn(cut, Participation.State.PREPARED),
                             transactionIdsIn(cut, Participation.State.COMMITTED),
                             feed == null ? "" : feed.stream(),

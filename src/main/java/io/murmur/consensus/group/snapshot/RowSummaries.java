@@ -8,6 +8,7 @@ import io.murmur.consensus.group.message.GroupMessage.Held;
 import io.murmur.consensus.group.message.GroupMessage.HeldRow;
 import io.murmur.consensus.group.message.GroupMessage.ReplicaStatus;
 import io.murmur.consensus.group.message.GroupMessage.RowDigest;
+import io.murmur.consensus.group.message.GroupMessage.Scope;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
@@ -33,6 +34,11 @@ public final class RowSummaries {
     @FunctionalInterface
     public interface Contents {
         StoredKeys of(Key key, Row row);
+
+        /// Returns whether the row of an absent key holds a fence, a reply of `KV.ONCE`, or a script.
+        default boolean hasHiddenRows(Key key, Row row) {
+            return false;
+        }
     }
 
     private RowSummaries() {}
@@ -66,7 +72,7 @@ public final class RowSummaries {
         long bytes = 0;
         for (Key key : request.keys()) {
             Row row = rows.find(key);
-            held.add(row == null ? HeldRow.NONE : held(key, row, contents.of(key, row)));
+            held.add(row == null ? HeldRow.NONE : held(key, row, contents, request.scope()));
             bytes += row == null ? 0 : row.item().weight();
             if (bytes >= Rows.PAGE_BYTES) {
                 break;
@@ -84,10 +90,14 @@ public final class RowSummaries {
         };
     }
 
-    private static HeldRow held(Key key, Row row, StoredKeys stored) {
+    private static HeldRow held(Key key, Row row, Contents contents, Scope scope) {
+        StoredKeys stored = contents.of(key, row);
         Item item = stored.find(key);
         if (item == null) {
-            return HeldRow.NONE;
+            // A register without content is left out, because the replicas purge it at different times.
+            return scope == Scope.REGISTERS && contents.hasHiddenRows(key, row)
+                    ? new HeldRow(row.index(), digestOf(row), "none", 0, Value.EMPTY, Item.NEVER)
+                    : HeldRow.NONE;
         }
         Content content = item.content();
         return new HeldRow(

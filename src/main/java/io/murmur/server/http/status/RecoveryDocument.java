@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 ///     the request lacked `?progress=true` or the node runs an older release
 /// @param replaced the members that have had another data directory, which was declared lost; null if the node runs
 ///     an older release
+/// @param spread the namespaces in which a transaction can span several groups; null if the node runs an older release
+/// @param rows the comparison of the surviving Raft replicas; null if the request lacked `?compare`, or the cluster
+///     cannot compare them
 public record RecoveryDocument(
         int format,
         String node,
@@ -29,4 +32,23 @@ public record RecoveryDocument(
         int left,
         @Nullable List<String> supersededBy,
         @Nullable List<String> waitsFor,
-        @Nullable List<String> replaced) {}
+        @Nullable List<String> replaced,
+        @Nullable List<String> spread,
+        @Nullable RowDisputes rows) {
+
+    public RecoveryDocument withRows(RowDisputes disputes) {
+        return new RecoveryDocument(
+                format,
+                node,
+                cluster,
+                lacksData,
+                newestWriteMillis,
+                recoveries,
+                left,
+                supersededBy,
+                waitsFor,
+                replaced,
+                spread,
+                disputes);
+    }
+}

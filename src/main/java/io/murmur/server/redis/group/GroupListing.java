@@ -25,6 +25,7 @@ import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
 import io.murmur.shard.context.ShardClients;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -72,7 +73,15 @@ public final class GroupListing {
         } else {
             sum.add(new Outcome.Counted(KeyCounts.EMPTY));
         }
-        groups.forEach(group -> count(group, count, 0, KeyCounts.EMPTY, (int) timeoutMillis, sum));
+        for (GroupId group : groups) {
+            if (count.mayEstimate()) {
+                int rows = plan.isTogether(group) ? KeyPages.ROWS_MAX : SAMPLE_ROWS;
+                new KeyEstimate(rows, (request, onPage) -> countPage(group, request, (int) timeoutMillis, onPage))
+                        .estimate(count.databases(), sum::add);
+            } else {
+                count(group, count.databases(), 0, KeyCounts.EMPTY, (int) timeoutMillis, sum);
+            }
+        }
     }
 
     /// See [ClientOperations#listNamespaceOf].
@@ -121,39 +130,28 @@ public final class GroupListing {
         return new Outcome.Listed(keys, asLong(parts.get(0)), isLastPage(parts));
     }
 
-    /// Counts the keys of a group from `fromHash` on, page by page, and adds the total to `sum`. An estimate reads
-    /// only one page.
-    private void count(
-            GroupId group,
-            ClientOperation.Count count,
-            long fromHash,
-            KeyCounts earlierCounts,
-            int timeoutMs,
-            Sum sum) {
-        boolean mayEstimate = count.mayEstimate();
-        int rows = mayEstimate && !plans.get().isTogether(group) ? SAMPLE_ROWS : KeyPages.ROWS_MAX;
-        var request = new GroupOperation.CountKeys(fromHash, rows, count.databases());
+    /// Counts the keys of a group from `fromHash` on, page by page, and adds the total to `sum`.
+    private void count(GroupId group, int databases, long fromHash, KeyCounts earlierCounts, int timeoutMs, Sum sum) {
+        countPage(group, new GroupOperation.CountKeys(fromHash, KeyPages.ROWS_MAX, databases), timeoutMs, page -> {
+            switch (page) {
+                case CountedPage.Failed(var failure) -> sum.add(new Outcome.Failed(failure));
+                case CountedPage.Counted(var keys, _, var isLast)
+                when isLast -> sum.add(new Outcome.Counted(earlierCounts.plus(keys)));
+                case CountedPage.Counted(var keys, var nextHash, _) ->
+                    count(group, databases, nextHash, earlierCounts.plus(keys), timeoutMs, sum);
+            }
+        });
+    }
+
+    private void countPage(
+            GroupId group, GroupOperation.CountKeys request, int timeoutMs, Consumer<CountedPage> onPage) {
         send(group, 0, request, timeoutMs, (reply, failure) -> {
             if (reply instanceof Reply.Array(var parts)) {
-                // Rows are sorted by hash. So the fraction of the hash range that the first page covers is an
-                // estimate of the fraction of all rows that it contains. Shifting and multiplying by 2^-63 maps the
-                // unsigned hash to the range from 0 to 1. The factor rows / (rows - 1) corrects the bias of a small
-                // sample.
-                double sampledFraction = mayEstimate && !isLastPage(parts)
-                        ? (asLong(parts.get(0)) >>> 1) * 0x1p-63 * rows / (rows - 1)
-                        : 1;
                 long[] counts = new long[Key.DATABASES];
-                for (int database = 0; database < counts.length; database++) {
-                    counts[database] = Math.round(asLong(parts.get(2 + database)) / sampledFraction);
-                }
-                KeyCounts countsSoFar = earlierCounts.plus(KeyCounts.of(counts));
-                if (mayEstimate || isLastPage(parts)) {
-                    sum.add(new Outcome.Counted(countsSoFar));
-                } else {
-                    count(group, count, asLong(parts.get(0)), countsSoFar, timeoutMs, sum);
-                }
+                Arrays.setAll(counts, database -> asLong(parts.get(2 + database)));
+                onPage.accept(new CountedPage.Counted(KeyCounts.of(counts), asLong(parts.get(0)), isLastPage(parts)));
             } else {
-                sum.add(new Outcome.Failed(failure));
+                onPage.accept(new CountedPage.Failed(failure));
             }
         });
     }

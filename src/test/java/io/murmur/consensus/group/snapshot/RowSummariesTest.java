@@ -3,6 +3,7 @@ package io.murmur.consensus.group.snapshot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.consensus.group.MemoryRows;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupMessage.AskHeld;
 import io.murmur.consensus.group.message.GroupMessage.Condition;
 import io.murmur.consensus.group.message.GroupMessage.HeldRow;
@@ -11,6 +12,8 @@ import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.engine.MemoryKeys;
 import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.util.List;
@@ -24,7 +27,7 @@ final class RowSummariesTest {
     private HeldRow held(String key) {
         Rows stored = new MemoryRows(rows, _ -> false);
         return RowSummaries.held(
-                        new AskHeld(1, List.of(Key.of(key))),
+                        new AskHeld(1, List.of(Key.of(key)), GroupMessage.Scope.KEYS),
                         new ReplicaStatus(1, Condition.WHOLE, null),
                         stored,
                         RowSummaries.plainContents(stored))
@@ -43,5 +46,33 @@ final class RowSummariesTest {
 
         rows.keySet().removeIf(HiddenKeys::isHidden);
         assertEquals(Value.EMPTY, held("large").start());
+    }
+
+    /// Older releases leave out a register without its key, so it must not appear unless the request asks for it.
+    @Test
+    void showsARegisterWithoutItsKeyOnlyInTheWiderScope() {
+        Key key = Key.of("fenced");
+        rows.put(key, new Row(Item.text(new byte[] {1}), 3));
+        RowSummaries.Contents onlyAFence = new RowSummaries.Contents() {
+            @Override
+            public StoredKeys of(Key wanted, Row row) {
+                return _ -> null;
+            }
+
+            @Override
+            public boolean hasHiddenRows(Key wanted, Row row) {
+                return true;
+            }
+        };
+        for (GroupMessage.Scope scope : GroupMessage.Scope.values()) {
+            HeldRow row = RowSummaries.held(
+                            new AskHeld(1, List.of(key), scope),
+                            new ReplicaStatus(0, Condition.WHOLE, null),
+                            new MemoryRows(rows, _ -> false),
+                            onlyAFence)
+                    .rows()
+                    .getFirst();
+            assertEquals(scope == GroupMessage.Scope.REGISTERS, row.exists());
+        }
     }
 }

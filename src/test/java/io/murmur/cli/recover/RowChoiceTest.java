@@ -1,0 +1,53 @@
+package io.murmur.cli.recover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.server.http.status.RowDisputes;
+import io.murmur.server.http.status.RowDisputes.Dispute;
+import io.murmur.server.http.status.RowDisputes.Replica;
+import io.murmur.tool.CommandFailed;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class RowChoiceTest {
+
+    private static final List<Replica> REPLICAS = List.of(
+            new Replica("n1", 11, List.of("n2", "n3"), false),
+            new Replica("n2", 12, List.of("n1"), true),
+            new Replica("n3", 13, List.of("n1"), true));
+
+    /// A majority has decided partition 1, but not partition 2.
+    private static final RowDisputes ROWS = new RowDisputes(
+            0,
+            List.of(),
+            List.of(
+                    new Dispute("orders", 1, 5, REPLICAS, List.of("n1"), true, List.of()),
+                    new Dispute("orders", 2, 6, REPLICAS, List.of("n1"), false, List.of())));
+
+    private static RowChoice trusting(String... choices) {
+        return new RowChoice(ROWS, List.of(choices));
+    }
+
+    @Test
+    void onlyTheMajorityDiscardsWithoutAChoice() {
+        assertEquals("5:11:n1", trusting().discardParameter());
+        String text = trusting().text();
+        assertTrue(text.contains("--trust n2=orders/2 discards the partition on n1, and loses the newer writes"), text);
+    }
+
+    @Test
+    void aChoiceOverrulesTheMajorityOnlyIfItNamesThePartition() {
+        assertEquals("5:11:n1,6:12:n2,6:13:n3", trusting("n1").discardParameter());
+        assertEquals("5:12:n2,5:13:n3,6:11:n1", trusting("n2", "n1=orders/1").discardParameter());
+    }
+
+    @Test
+    void refusesAChoiceThatNamesNoReplica() throws CommandFailed {
+        List<String> nodes = List.of("n1", "n2", "n3");
+        trusting("n3", "n1=orders/2").check(nodes);
+        assertThrows(CommandFailed.class, () -> trusting("n4").check(nodes));
+        assertThrows(CommandFailed.class, () -> trusting("n1=orders/3").check(nodes));
+    }
+}
