@@ -29,10 +29,15 @@ public final class SafeguardAgent {
     public static void premain(String names) throws ReflectiveOperationException {
         Safeguard[] off =
                 Arrays.stream(names.split(",", -1)).map(Safeguard::valueOf).toArray(Safeguard[]::new);
-        Field on = Safeguards.class.getDeclaredField("on");
-        on.setAccessible(true);
-        on.set(Safeguards.ALL, on.get(Safeguards.without(off)));
+        disable(Safeguards.ALL, off);
         System.err.println("This node runs with " + Safeguards.ALL);
+    }
+
+    /// Changes an instance that is immutable for the program.
+    static void disable(Safeguards safeguards, Safeguard... off) throws ReflectiveOperationException {
+        Field flags = Safeguards.class.getDeclaredField("isEnabled");
+        flags.setAccessible(true);
+        flags.set(safeguards, flags.get(Safeguards.without(off)));
     }
 
     /// Packs this class into a jar in `folder`.
