@@ -114,6 +114,13 @@ spec:
             severity: warning
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} has not matched another node's data for {{ $value | humanizeDuration }}. Run bin/murmur verify"
+        - alert: MurmurKeyTooLargeToRepair
+          expr: murmur_repair_oversized_keys > 0
+          for: 10m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} has too little memory to repair {{ $value }} keys. Its log and bin/murmur verify name them"
         - alert: MurmurClockWrong
           expr: abs(murmur_clock_lead_seconds) > 0.25
           for: 1m

@@ -72,6 +72,7 @@ tests:
       - { series: 'murmur_storage_damaged_total{pod="murmur-1"}', values: '0x69 0+1x70' }
       - { series: 'murmur_scrub_age_seconds{pod="murmur-0"}', values: '90000x69 260000x70' }
       - { series: 'murmur_exchange_agreement_age_seconds{pod="murmur-0"}', values: '10x69 10+60x70' }
+      - { series: 'murmur_repair_oversized_keys{pod="murmur-0"}', values: '0x69 1x70' }
       - { series: 'murmur_clock_lead_seconds{pod="murmur-0"}', values: '0.2x69 -0.3x70' }
       - { series: 'murmur_clock_written_ahead_seconds{pod="murmur-0"}', values: '0x69 600x70' }
       - { series: 'murmur_tls_expiry_seconds{pod="murmur-0"}', values: '2596200-60x140' }
@@ -91,6 +92,7 @@ tests:
           - { labels: '{alertname="MurmurCorruptRows"}', value: 2 }
           - { labels: '{alertname="MurmurScrubOld"}', value: 1 }
           - { labels: '{alertname="MurmurReplicasDiffer"}', value: 1 }
+          - { labels: '{alertname="MurmurKeyTooLargeToRepair"}', value: 1 }
           - { labels: '{alertname="MurmurClockWrong"}', value: 1 }
           - { labels: '{alertname="MurmurClocksWereAhead"}', value: 1 }
           - { labels: '{alertname="MurmurCertificateExpires"}', value: 1 }

@@ -341,8 +341,11 @@ public enum Safeguard {
     /// A joining replica fetches all rows, even if its clock still covers events from an earlier time as a replica.
     FILL_FROM_SCRATCH,
 
-    /// A replica that has joined does not claim that operations from before its join were never executed.
+    /// A replica that has joined does not claim that operations from before its join have taken effect.
     FORGET_BEFORE_JOINING,
+
+    /// A replica that is filled learns from its sources which operations may have been executed, not from its clock.
+    COPY_OPERATIONS,
 
     /// A joining Raft replica has caught up only when it has an entry that was committed in the current stage of
     /// its move.

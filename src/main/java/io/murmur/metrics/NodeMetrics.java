@@ -8,6 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.murmur.actor.FrameStatistics;
 import io.murmur.actor.background.ExchangeStatistics;
 import io.murmur.actor.background.HandoffStatistics;
+import io.murmur.actor.background.OversizedKeys;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
@@ -172,6 +173,14 @@ public final class NodeMetrics implements AutoCloseable {
                 "murmur.exchange.agreement.age",
                 "Longest time since this node matched a peer in all partitions that they share",
                 exchanges::agreementAgeSeconds);
+    }
+
+    /// Registers the number of keys that are too large to repair.
+    public void bindOversizedKeys(OversizedKeys keys) {
+        bindings.gauge(
+                "murmur.repair.oversized.keys",
+                "Keys that this node could not repair in the last five minutes, because they are too large",
+                keys::count);
     }
 
     /// Registers the metrics of asynchronous replication in `passive` namespaces.

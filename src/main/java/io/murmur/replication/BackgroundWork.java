@@ -11,6 +11,8 @@ import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.Handoffs;
 import io.murmur.actor.background.JobContext;
 import io.murmur.actor.background.LinkPulls;
+import io.murmur.actor.background.OversizedKeys;
+import io.murmur.actor.background.Pieces;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.Pulls;
 import io.murmur.actor.background.PurgeStatistics;
@@ -31,6 +33,9 @@ import io.murmur.leaderless.antientropy.FillMachine;
 import io.murmur.leaderless.antientropy.answer.Responder;
 import io.murmur.leaderless.antientropy.link.LinkMachine;
 import io.murmur.leaderless.antientropy.link.LinkSettings;
+import io.murmur.leaderless.antientropy.pieces.PieceLimits;
+import io.murmur.leaderless.antientropy.pieces.PieceMachine;
+import io.murmur.leaderless.antientropy.pieces.ReplyShortener;
 import io.murmur.leaderless.antientropy.pull.PullMachine;
 import io.murmur.leaderless.antientropy.pull.PullSettings;
 import io.murmur.leaderless.audit.AuditPlan;
@@ -75,6 +80,7 @@ public final class BackgroundWork {
     private final PullStatistics pulls;
     private final PurgeStatistics purges = new PurgeStatistics();
     private final HandoffStatistics handoffs = new HandoffStatistics();
+    private final OversizedKeys oversizedKeys = new OversizedKeys(System::nanoTime);
     private final ScrubStatistics scrub;
     private volatile Filling.Progress moveProgress = Filling.Progress.NONE;
 
@@ -89,6 +95,7 @@ public final class BackgroundWork {
             long boot,
             DataPath dataPath,
             ExchangeSettings exchangeSettings,
+            PieceLimits pieceLimits,
             ScrubSettings scrubSettings,
             PurgeSettings purgeSettings,
             BooleanSupplier mayBatchPurges,
@@ -132,6 +139,7 @@ public final class BackgroundWork {
                 replicas.capacities().pullLag(),
                 jobContext);
         var cached = new TableHoldings(replicas.dataDirectory().objects());
+        var uncached = new TableHoldings(replicas.dataDirectory().objects().uncached());
         var jobs = new BackgroundActor.Jobs(
                 new Exchanges(
                         new ExchangeMachine(clusterState, exchangeSettings, dialogues),
@@ -157,13 +165,12 @@ public final class BackgroundWork {
                         jobContext),
                 restoring,
                 new Audits(AuditSettings.DEFAULT, dialogues, jobContext),
+                new Pieces(
+                        new PieceMachine(pieceLimits, uncached, dialogues.openPermanent()), oversizedKeys, jobContext),
                 new Answers(
                         new Responder(exchangeSettings.safeguards()),
-                        new Answers.Sources(
-                                dataPath.surveys(),
-                                new TableHoldings(
-                                        replicas.dataDirectory().objects().uncached()),
-                                cached),
+                        new ReplyShortener(pieceLimits, replicas.features()),
+                        new Answers.Sources(dataPath.surveys(), uncached, cached),
                         restoring,
                         jobContext));
         NodeGuardian.start(
@@ -228,6 +235,10 @@ public final class BackgroundWork {
 
     public ExchangeStatistics exchanges() {
         return exchanges;
+    }
+
+    OversizedKeys oversizedKeys() {
+        return oversizedKeys;
     }
 
     public PullStatistics pulls() {

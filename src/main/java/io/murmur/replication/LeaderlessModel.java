@@ -17,6 +17,7 @@ import io.murmur.config.settings.AgreedSettings;
 import io.murmur.config.settings.NodeSettings;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.Rebuild;
+import io.murmur.leaderless.antientropy.pieces.PieceLimits;
 import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.purge.PurgeSettings;
 import io.murmur.machine.ByteRate;
@@ -84,11 +85,13 @@ public final class LeaderlessModel implements ReplicationModel {
         Supplier<Set<Integer>> freeing = () -> dataPath.replicas()
                 .statistics()
                 .freeing(dataPath.replicas().clock().now());
+        long heapBytes = Runtime.getRuntime().maxMemory();
         background = new BackgroundWork(
                 guardian,
                 boot,
                 dataPath,
                 settings.exchange().withRate(repairRate).withFeatures(cluster.features()),
+                PieceLimits.of(settings.transfer().forHeap(heapBytes).oversizedBytesMax(), heapBytes),
                 settings.scrub(),
                 PurgeSettings.DEFAULT,
                 () -> cluster.features().has(Feature.SIZE_LIMITS),
@@ -312,6 +315,7 @@ public final class LeaderlessModel implements ReplicationModel {
     public void bindMetrics(NodeMetrics metrics) {
         BackgroundWork work = background();
         metrics.bindExchanges(work.exchanges());
+        metrics.bindOversizedKeys(work.oversizedKeys());
         metrics.bindPulls(work.pulls());
         metrics.bindPurge(work.purges());
         metrics.bindHandoff(() -> keys().kept(), work.handoffs());

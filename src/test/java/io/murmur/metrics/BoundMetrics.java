@@ -3,6 +3,7 @@ package io.murmur.metrics;
 import io.murmur.actor.FrameStatistics;
 import io.murmur.actor.background.ExchangeStatistics;
 import io.murmur.actor.background.HandoffStatistics;
+import io.murmur.actor.background.OversizedKeys;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
@@ -46,6 +47,7 @@ final class BoundMetrics {
         metrics.bindFrames(exchanged(), () -> 45);
         metrics.bindStorage(committed());
         metrics.bindDisk(() -> 38, () -> 36, () -> 37);
+        metrics.bindOversizedKeys(new OversizedKeys(() -> 0));
         metrics.bindPulls(new PullStatistics(List.of(), () -> 0));
         metrics.bindRaft(led());
         metrics.bindPaxos(decided());

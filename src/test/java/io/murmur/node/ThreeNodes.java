@@ -46,6 +46,7 @@ import io.murmur.config.settings.PekkoSettings;
 import io.murmur.config.settings.ReplicaActorSettings;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.antientropy.SweepSettings;
+import io.murmur.leaderless.antientropy.pieces.PieceLimits;
 import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.audit.KeyReport;
 import io.murmur.leaderless.execution.TestRunners;
@@ -251,6 +252,9 @@ final class ThreeNodes {
                     boot,
                     node.path(),
                     EXCHANGE,
+                    PieceLimits.of(
+                            TransferLimits.DEFAULT.messageBytesMax(),
+                            Runtime.getRuntime().maxMemory()),
                     scrub,
                     purge,
                     () -> true,

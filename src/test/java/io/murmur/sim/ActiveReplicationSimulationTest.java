@@ -229,6 +229,7 @@ class ActiveReplicationSimulationTest {
                     FETCH_BEFORE_SWEEP_ADOPTS,
                     SWEEP_HEADS_LAST,
                     FORGET_BEFORE_JOINING,
+                    COPY_OPERATIONS,
                     COMMIT_WHILE_MOVING,
                     BLANK_STEWARD_IS_SILENT,
                     RECOVERY_KEEPS_MEMBERS,

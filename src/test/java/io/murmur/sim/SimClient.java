@@ -41,6 +41,11 @@ final class SimClient {
 
     private static final long TIMEOUT_MILLIS = 1500;
 
+    private static final long LATE_RETRY_NANOS_MAX = 12_000 * World.MILLI;
+
+    /// The errors of a client's clock: none, an hour either way, and a century ahead.
+    private static final long[] CLOCK_OFFSETS_MILLIS = {0, -3_600_000, 3_600_000, 36_500 * 86_400_000L};
+
     private final SimCluster cluster;
     private final List<SimNode> nodes;
     private final long origin;
@@ -48,6 +53,7 @@ final class SimClient {
     private final TreeMap<Key, CausalPast> lastSeen = new TreeMap<>();
     /// The events that the client's session has seen, by partition.
     private final TreeMap<Integer, VersionVector> session = new TreeMap<>();
+    private final long clockOffsetMillis;
     private int left;
     private long sequence;
     private boolean writesContent;
@@ -58,6 +64,13 @@ final class SimClient {
         this.origin = origin;
         this.random = cluster.world().stream();
         this.left = cluster.options().operationsPerClient();
+        this.clockOffsetMillis =
+                cluster.copiesAllOperations() ? CLOCK_OFFSETS_MILLIS[random.nextInt(CLOCK_OFFSETS_MILLIS.length)] : 0;
+    }
+
+    private OperationId nextId() {
+        long millis = cluster.world().wallMillis() + clockOffsetMillis;
+        return new OperationId(origin, OperationId.firstSequenceAt(millis) | ++sequence);
     }
 
     /// Makes this client also replace whole collections, as `RENAME` does.
@@ -86,8 +99,7 @@ final class SimClient {
         left = 0;
         for (int number = 0; number < cluster.options().keys(); number++) {
             Key key = cluster.key(number);
-            OperationId id = new OperationId(
-                    origin, OperationId.firstSequenceAt(cluster.world().wallMillis()) | ++sequence);
+            OperationId id = nextId();
             var operation = new History.Operation(
                     sequence, key, id, true, cluster.world().nanos());
             cluster.history().add(operation);
@@ -114,8 +126,7 @@ final class SimClient {
             }
             return;
         }
-        OperationId id = new OperationId(
-                origin, OperationId.firstSequenceAt(cluster.world().wallMillis()) | ++sequence);
+        OperationId id = nextId();
         if (isExpiringCache() && random.nextInt(3) == 0) {
             changeExpiry(key, id);
             return;
@@ -351,6 +362,10 @@ final class SimClient {
     }
 
     private void write(History.Operation operation, ClientOperation.Put put, int triesLeft) {
+        write(operation, put, triesLeft, this::next);
+    }
+
+    private void write(History.Operation operation, ClientOperation.Put put, int triesLeft, Runnable then) {
         cluster.history().note(new Fact.Sent(operation, put));
         int needed =
                 put.writeQuorum() > 0 ? put.writeQuorum() : cluster.options().writeQuorum();
@@ -364,14 +379,33 @@ final class SimClient {
                     && triesLeft > 1
                     && random.nextBoolean()) {
                 operation.repeat();
-                write(operation, put.afterForwarding(), triesLeft - 1);
+                write(operation, put.afterForwarding(), triesLeft - 1, then);
+                return;
+            }
+            if (losesReply(put, outcome)) {
+                operation.repeat();
+                cluster.history().judged("lateRetries");
+                cluster.world()
+                        .after(
+                                random.nextLong(LATE_RETRY_NANOS_MAX),
+                                () -> write(operation, put.afterForwarding(), 1, () -> {}));
+                then.run();
                 return;
             }
             operation.end(outcome, cluster.world().nanos());
             noteTold(operation, put, outcome);
             noteDisks(operation, needed);
-            next();
+            then.run();
         });
+    }
+
+    /// Returns whether the client misses the reply to a first attempt, goes on, and retries much later.
+    private boolean losesReply(ClientOperation.Put put, Outcome outcome) {
+        return cluster.world().retriesLate()
+                && put.tries() == AttemptCount.FIRST
+                && outcome instanceof Outcome.Written
+                && cluster.world().nanos() + LATE_RETRY_NANOS_MAX < Simulation.LAST_REQUEST_NANOS
+                && random.nextBoolean();
     }
 
     private void noteTry(History.Operation operation, Outcome outcome, boolean isOwed) {
@@ -479,12 +513,12 @@ final class SimClient {
     }
 
     /// Returns whether a request must succeed in a run with moves. The replicas of a key change, so all nodes must
-    /// be healthy. Clocks must be correct too: a node that joins while its clock is ahead treats operations as
-    /// forgotten until that time has come. A node that was declared lost need not serve any request.
+    /// be healthy. Clocks must be correct too, unless a node that joins copies all operation ids instead of
+    /// estimating them by its clock. A node that was declared lost need not serve any request.
     private boolean isOwedWhileMoving(int at, long began) {
         SimEpochs epochs = cluster.epochs();
         return epochs == null
-                || (!cluster.options().clocksWrong()
+                || ((!cluster.options().clocksWrong() || cluster.copiesAllOperations())
                         && !epochs.lostNanos().containsKey(cluster.ids().get(at))
                         && cluster.conditions().areGood(began, cluster.world().nanos()));
     }

@@ -49,6 +49,16 @@ record SimCluster(
     /// pause of a node plus the timeout of a client.
     private static final long LINGERING_NANOS = 3_000 * World.MILLI;
 
+    SimCluster {
+        safeguards = world.retriesLate() ? safeguards : without(Safeguard.COPY_OPERATIONS, safeguards);
+    }
+
+    /// Returns whether a retry is recognised whatever the clocks say. That needs nodes that copy operation ids, and a
+    /// second replica that knows each operation.
+    boolean copiesAllOperations() {
+        return world.retriesLate() && batchesPurges && namespaces.quorumMin() > 1;
+    }
+
     static SimCluster draw(World world, Options options, Safeguards safeguards, boolean batchesPurges) {
         SplittableRandom random = world.stream();
         List<NodeId> ids = new ArrayList<>();
@@ -194,8 +204,12 @@ record SimCluster(
 
     /// Switches off the safeguards for restoring lost data and for purging. Neither happens without anti-entropy.
     private static Safeguards withoutPurges(Safeguards safeguards) {
+        return without(Safeguard.REFUSE_SEEN_BEFORE, safeguards);
+    }
+
+    private static Safeguards without(Safeguard disabled, Safeguards safeguards) {
         Safeguard[] off = Stream.of(Safeguard.values())
-                .filter(safeguard -> safeguard == Safeguard.REFUSE_SEEN_BEFORE || !safeguards.has(safeguard))
+                .filter(safeguard -> safeguard == disabled || !safeguards.has(safeguard))
                 .toArray(Safeguard[]::new);
         return Safeguards.without(off);
     }

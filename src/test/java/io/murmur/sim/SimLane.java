@@ -1,6 +1,6 @@
 package io.murmur.sim;
 
-import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.leaderless.replica.LaneCommand;
@@ -69,6 +69,9 @@ final class SimLane {
 
         /// Returns whether a survey must wait until all decisions are durable.
         boolean surveysWait();
+
+        /// Returns whether all nodes can show their operation ids.
+        boolean copiesOperations();
 
         /// Returns the cluster state that the node currently knows.
         ClusterState known();
@@ -223,7 +226,7 @@ final class SimLane {
                 false,
                 runner,
                 new SimRowStore(shell.disk(), shell::load),
-                CommonFeatures.ALL);
+                feature -> feature != Feature.OPERATION_COPIES || shell.copiesOperations());
         carryOut(decider.decide(state, handle, shell.now()));
     }
 

@@ -881,6 +881,11 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     }
 
     @Override
+    public boolean copiesOperations() {
+        return cluster.batchesPurges();
+    }
+
+    @Override
     public boolean surveysWait() {
         return cluster.safeguards().has(Safeguard.SURVEY_BETWEEN_BATCHES);
     }

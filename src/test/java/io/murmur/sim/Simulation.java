@@ -242,6 +242,19 @@ public final class Simulation {
         return new Simulation(seed, safeguards, moves, false, true, Load.PLAIN).run();
     }
 
+    /// Runs clients that retry late and have wrong clocks. Odd seeds move replicas, and even seeds lose a data
+    /// directory. In one run of five, the nodes cannot copy operation ids, as during an upgrade.
+    static Result runWithLateRetries(long seed, Safeguards safeguards) {
+        boolean moves = seed % 2 == 1;
+        return new SplittableRandom(seed)
+                .longs(World.RETRY_SEEDS, World.RETRY_SEEDS + World.RUN_SEEDS)
+                .mapToObj(drawn -> new Simulation(drawn, safeguards, moves, false, seed % 5 != 4, Load.PLAIN))
+                .filter(drawn -> moves || drawn.options.losesDataDirectory())
+                .findFirst()
+                .orElseThrow()
+                .run();
+    }
+
     /// Runs `seed` with a size limit that evicts keys.
     static Result runWithEviction(long seed, Safeguards safeguards) {
         return new Simulation(seed, safeguards, seed % SEEDS_PER_MOVING_EVICTION == 0, false, true, Load.EVICTED).run();

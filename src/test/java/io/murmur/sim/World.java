@@ -17,6 +17,11 @@ public final class World {
     /// a cluster that is being upgraded.
     public static final long RUN_SEEDS = 1_000_000_000;
 
+    /// The first of a billion seeds in which clients have wrong clocks and retry late, and in which filled replicas
+    /// copy operation ids. The copy adds messages, so it would change the schedules of the pinned seeds below.
+    public static final long RETRY_SEEDS = 2 * RUN_SEEDS;
+
+    private final boolean retriesLate;
     private final boolean usesRuns;
     private final EventQueue queue = new EventQueue();
     private final SplittableRandom random;
@@ -29,12 +34,18 @@ public final class World {
     public World(long seed) {
         this.random = new SplittableRandom(seed);
         this.usesRuns = seed >= RUN_SEEDS;
+        this.retriesLate = seed >= RETRY_SEEDS && seed < RETRY_SEEDS + RUN_SEEDS;
     }
 
     /// Replaces every other group of four seeds by seeds with runs.
     public static LongStream halfWithRuns(Seeds seeds) {
         return seeds.stream()
                 .map(seed -> seeds.isReplay() || seed >= RUN_SEEDS || seed % 8 < 4 ? seed : RUN_SEEDS + seed);
+    }
+
+    /// See [#RETRY_SEEDS].
+    public boolean retriesLate() {
+        return retriesLate;
     }
 
     public boolean usesRuns() {

@@ -6,6 +6,7 @@ import io.murmur.leaderless.antientropy.answer.Survey;
 import io.murmur.leaderless.antientropy.answer.SurveyAnswer;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.antientropy.pieces.ReplyShortener;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.NodeId;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ public final class Answers {
     public record Sources(LaneSurveys lanes, Holdings holdings, Holdings missed) {}
 
     private final Responder responder;
+    private final ReplyShortener shortener;
     private final Sources sources;
     private final Restoring restoring;
     private final JobContext context;
@@ -33,7 +35,9 @@ public final class Answers {
     /// Creates the job.
     ///
     /// @param restoring is notified of corrupt rows that are found while a reply is built
-    public Answers(Responder responder, Sources sources, Restoring restoring, JobContext context) {
+    public Answers(
+            Responder responder, ReplyShortener shortener, Sources sources, Restoring restoring, JobContext context) {
+        this.shortener = shortener;
         this.responder = responder;
         this.sources = sources;
         this.restoring = restoring;
@@ -70,7 +74,9 @@ public final class Answers {
                     .flatMap(flaw -> Stream.ofNullable(flaw.key()))
                     .forEach(key -> restoring.onRowDamaged(page.partition(), key));
         }
-        context.outbox().send(to, answer);
+        boolean isOtherMember =
+                !to.equals(context.self()) && context.cluster().get().members().contains(to);
+        context.outbox().send(to, isOtherMember ? shortener.shorten(request, answer) : answer);
         return answer;
     }
 }

@@ -89,6 +89,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             Scrubbing scrubbing,
             Restoring restoring,
             Audits audits,
+            Pieces pieces,
             Answers answers) {}
 
     private final ActorContext<Command> context;
@@ -203,17 +204,8 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             case SyncMessage.OfMoves moves -> jobs.links().onMoves(from, moves);
             case SyncMessage.Pulled pulled -> jobs.pulls().onPulled(from, pulled);
             case SyncReply reply -> {
-                jobs.exchanges().onSyncReply(from, reply);
-                jobs.pulls().onSyncReply(from, reply);
-                jobs.links().onSyncReply(from, reply);
-                jobs.filling().onSyncReply(from, reply);
-                jobs.audits().onSyncReply(from, reply);
-                jobs.handoffs().onSyncReply(from, reply);
-                jobs.restoring().onSyncReply(reply);
-                if (from.equals(self)) {
-                    jobs.scrubbing().onSyncReply(reply);
-                    jobs.purging().onKeysListed(reply);
-                }
+                dispatchReply(from, reply);
+                jobs.pieces().onSyncReply(from, reply).forEach(whole -> dispatchReply(whole.peer(), whole.reply()));
             }
             case SyncRequest request ->
                 jobs.answers()
@@ -221,6 +213,20 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
                                 from,
                                 request,
                                 surveyResult -> context.getSelf().tell(new LanesAnswered(from, request, surveyResult)));
+        }
+    }
+
+    private void dispatchReply(NodeId from, SyncReply reply) {
+        jobs.exchanges().onSyncReply(from, reply);
+        jobs.pulls().onSyncReply(from, reply);
+        jobs.links().onSyncReply(from, reply);
+        jobs.filling().onSyncReply(from, reply);
+        jobs.audits().onSyncReply(from, reply);
+        jobs.handoffs().onSyncReply(from, reply);
+        jobs.restoring().onSyncReply(reply);
+        if (from.equals(self)) {
+            jobs.scrubbing().onSyncReply(reply);
+            jobs.purging().onKeysListed(reply);
         }
     }
 
@@ -249,6 +255,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
     }
 
     private void tick() {
+        jobs.pieces().tick().forEach(whole -> dispatchReply(whole.peer(), whole.reply()));
         jobs.exchanges().tick();
         jobs.pulls().tick();
         jobs.links().tick();

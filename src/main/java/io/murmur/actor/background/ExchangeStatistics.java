@@ -60,7 +60,10 @@ public final class ExchangeStatistics {
                     partitions.forEach(partition -> times.replace(partition, nowNanos));
                 }
             }
-            case ExchangeNotice.CaughtUp _, ExchangeNotice.PurgedRemoved _, ExchangeNotice.Pulled _ -> {}
+            case ExchangeNotice.CaughtUp _,
+                    ExchangeNotice.OperationsCopied _,
+                    ExchangeNotice.PurgedRemoved _,
+                    ExchangeNotice.Pulled _ -> {}
             case ExchangeNotice.Fetched(_, var objects, var bytes, var byClocks) -> {
                 (byClocks ? fetchedByClocks : fetchedByTrees).add(objects);
                 fetchedBytes.add(bytes);

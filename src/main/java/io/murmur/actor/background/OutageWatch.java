@@ -107,6 +107,7 @@ public final class OutageWatch {
                 case ExchangeNotice.PurgedRemoved _,
                         ExchangeNotice.Ended _,
                         ExchangeNotice.GivenUp _,
+                        ExchangeNotice.OperationsCopied _,
                         ExchangeNotice.Pulled _ -> {}
             }
             persistIfChanged();

@@ -140,6 +140,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                         ReplicaEvent.GapVoided _,
                         ReplicaEvent.TreeCorrected _,
                         ReplicaEvent.EventsLost _,
+                        ReplicaEvent.OperationsInherited _,
                         ReplicaEvent.ClockCleared _,
                         ReplicaEvent.WriterRenewed _,
                         ReplicaEvent.Voted _ -> 0;

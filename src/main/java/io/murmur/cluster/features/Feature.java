@@ -178,6 +178,10 @@ public enum Feature {
     /// A gateway passes the pages of large collections on to the other replicas of its cluster.
     SPOOLS(20),
 
+    /// A replica that is filled copies the bounds of the operation ids that its sources have seen.
+    OPERATION_COPIES(20),
+    /// Repair fetches an object in pieces if it does not fit into a message.
+    OBJECT_PIECES(20),
     /// Replicas vote in the head of a collection to free a copy whose writer is gone.
     STAGE_VOTES(20),
 

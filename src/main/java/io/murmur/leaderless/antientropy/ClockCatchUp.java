@@ -297,6 +297,11 @@ public final class ClockCatchUp implements ExchangePhase {
                 context.requests().fail("the peer sent an object that was not asked for");
                 return;
             }
+            if (!fetched.object().isKnown()) {
+                // The object did not fit into the page, and was not fetched in pieces either.
+                context.stores().markIncomplete(fetched.partition());
+                continue;
+            }
             bytes += group.stream()
                     .mapToLong(keyed -> keyed.object().encoded().length)
                     .sum();

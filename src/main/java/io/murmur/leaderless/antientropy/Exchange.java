@@ -22,10 +22,11 @@ import org.jspecify.annotations.Nullable;
 /// replicas lack. [ExchangeMachine] starts it, and the package comment gives an overview.
 ///
 /// The phases are listed below. A failure in any phase ends the exchange.
-/// 1. [Comparison] finds the partitions that differ.
-/// 2. [ClockCatchUp] fetches the events that the clocks show to be missing.
-/// 3. [KeySweep], with the [PurgedKeyCleanup], runs only if this node has lost data.
-/// 4. [KeyCatchUp] runs only if the clocks do not explain all differences.
+/// 1. [OperationCopy] runs only if this node has lost data.
+/// 2. [Comparison] finds the partitions that differ.
+/// 3. [ClockCatchUp] fetches the events that the clocks show to be missing.
+/// 4. [KeySweep], with the [PurgedKeyCleanup], runs only if this node has lost data.
+/// 5. [KeyCatchUp] runs only if the clocks do not explain all differences.
 final class Exchange {
 
     private final ExchangePhase.Context context;
@@ -47,8 +48,26 @@ final class Exchange {
         this.context = context;
         this.cluster = cluster;
         this.cleanup = new PurgedKeyCleanup(context, cluster);
-        // Each node lists the partitions that it shares with the other node.
-        this.phase = new Comparison(context, new Scope.Shared(context.peer()), new Scope.Shared(context.self()));
+        List<Integer> ofPeer = copiesOperations(context.sourcesNeeded(), context.settings())
+                ? cluster.sharedWith(context.peer()).stream()
+                        .filter(partition ->
+                                cluster.replicasOf(partition).nodes().contains(context.peer()))
+                        .sorted()
+                        .toList()
+                : List.of();
+        this.phase = ofPeer.isEmpty()
+                ? newComparison(context)
+                : new OperationCopy(context, cluster, ofPeer, context.sourcesNeeded());
+    }
+
+    /// Returns whether exchanges begin with an [OperationCopy]. They are then needed even if the data is equal.
+    static boolean copiesOperations(int sourcesNeeded, ExchangeSettings settings) {
+        return sourcesNeeded > 0 && settings.safeguards().has(Safeguard.COPY_OPERATIONS);
+    }
+
+    /// Each node lists the partitions that it shares with the other node.
+    private static Comparison newComparison(ExchangePhase.Context context) {
+        return new Comparison(context, new Scope.Shared(context.peer()), new Scope.Shared(context.self()));
     }
 
     void begin(Now now, Outputs<ExchangeNotice> out) {
@@ -101,6 +120,7 @@ final class Exchange {
 
     private void startNextPhase(Now now, Outputs<ExchangeNotice> out) {
         switch (phase) {
+            case OperationCopy _ -> begin(newComparison(context), now, out);
             case Comparison partitions -> afterPartitions(partitions, now, out);
             case ClockCatchUp clocks -> afterClocks(clocks, now, out);
             case KeySweep sweep -> afterSweep(sweep, now, out);

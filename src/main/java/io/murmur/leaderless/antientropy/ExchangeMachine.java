@@ -161,7 +161,7 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
         SyncMessage.Announced peerAnnouncement = request.announced();
         if (peerAnnouncement == null) {
             out.send(peer, new SyncMessage.Announced(0, sum, holdings.applied()));
-        } else if (sum == peerAnnouncement.sum()) {
+        } else if (sum == peerAnnouncement.sum() && !Exchange.copiesOperations(sourcesNeeded, settings)) {
             List<Integer> partitions = new ArrayList<>();
             for (int i = 0; i < holdings.items().size(); i++) {
                 partitions.add(Items.partitionOf(holdings.items().get(i)));

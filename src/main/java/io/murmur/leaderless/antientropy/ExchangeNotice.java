@@ -34,6 +34,13 @@ public sealed interface ExchangeNotice extends Message {
         }
     }
 
+    /// This node's replicas of these partitions no longer deny an operation that `peer` has seen.
+    record OperationsCopied(NodeId peer, List<Integer> partitions) implements ExchangeNotice {
+        public OperationsCopied {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
     /// Objects from `peer` were stored on this node.
     ///
     /// @param objects the number of objects

@@ -10,7 +10,7 @@ import io.murmur.machine.Safeguard;
 import org.jspecify.annotations.Nullable;
 
 /// One phase of an [Exchange]. A phase either completes or fails, and a failure ends the exchange.
-public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatchUp, KeySweep {
+public sealed interface ExchangePhase permits OperationCopy, Comparison, ClockCatchUp, KeyCatchUp, KeySweep {
 
     /// The context that all phases of an exchange share.
     ///

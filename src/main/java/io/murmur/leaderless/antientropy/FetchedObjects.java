@@ -7,6 +7,7 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.Spool;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
@@ -161,6 +162,11 @@ final class FetchedObjects {
         Routing routing = routing(dots.partition(), dots.epoch());
         // The replica adds these dots to its clock in the same way as counters that have no event.
         submit(new ReplicaRequest.FillVoid(routing, dots.actor(), dots.from(), dots.to()), now, out);
+    }
+
+    /// See [ReplicaRequest.Inherit].
+    void inherit(int partition, long epoch, OperationBounds bounds, int sources, Now now, Outputs<?> out) {
+        submit(new ReplicaRequest.Inherit(routing(partition, epoch), bounds, sources), now, out);
     }
 
     /// Notifies the replica that it has finished joining the other replicas.

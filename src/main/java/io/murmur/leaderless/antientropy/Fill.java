@@ -1,12 +1,14 @@
 package io.murmur.leaderless.antientropy;
 
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.Move;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// 1. [ClockCatchUp] fetches the missing events.
 /// 2. [KeySweep] runs if clients write too fast for that phase to finish. It also runs, with the
 ///    [PurgedKeyCleanup], if this node is about to count as a replica.
-/// 3. After that cleanup, if the peer is the last one needed, the local replica is notified that it has joined.
+/// 3. [OperationCopy] runs unless this is only the first stage of a move.
+/// 4. After the cleanup, if the peer is the last one needed, the local replica is notified that it has joined.
 final class Fill {
 
     /// The work of one fill.
@@ -75,6 +78,10 @@ final class Fill {
         if (!phase.isDone()) {
             return;
         }
+        if (phase instanceof OperationCopy) {
+            finish(now, out);
+            return;
+        }
         if (phase instanceof ClockCatchUp clocks && needsSweep(clocks)) {
             var cleanup = task.needsCleanup() ? new PurgedKeyCleanup(context, cluster) : null;
             phase = new KeySweep(context, clocks, cleanup, cluster);
@@ -88,10 +95,22 @@ final class Fill {
             failure = "the epoch has changed, or a row could not be read or stored";
             return;
         }
-        isFinishing = true;
         if (phase instanceof KeySweep sweep && task.copied() != null) {
             task.copied().addAll(sweep.adopted(task.partition()));
         }
+        if (cluster.replicasOf(task.partition()).isInStage(Move.Stage.COPYING)
+                || !context.settings().safeguards().has(Safeguard.COPY_OPERATIONS)) {
+            finish(now, out);
+        } else {
+            // A node that is a replica already is one of the sources itself.
+            int sources = context.sourcesNeeded() + (cluster.isReplica(task.partition()) ? 1 : 0);
+            phase = new OperationCopy(context, cluster, List.of(task.partition()), sources);
+            phase.begin(now, out);
+        }
+    }
+
+    private void finish(Now now, Outputs<ExchangeNotice> out) {
+        isFinishing = true;
         if (task.needsCleanup() && task.isLast()) {
             context.stores().notifyJoined(task.partition(), task.epoch(), now, out);
         }
@@ -122,7 +141,9 @@ final class Fill {
         if (phase instanceof KeySweep sweep) {
             return "has fetched " + sweep.visitedKeys() + " differing keys" + (sweep.waitsForBudget() ? waiting : "");
         }
-        var clocks = (ClockCatchUp) phase;
+        if (!(phase instanceof ClockCatchUp clocks)) {
+            return "copies the ids of earlier operations";
+        }
         return (clocks.lag() < 0 ? "fetches its first pages" : "lacks " + clocks.lag() + " events")
                 + (clocks.waitsForBudget() ? waiting : "");
     }

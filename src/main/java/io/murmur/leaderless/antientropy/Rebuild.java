@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// A write that was acknowledged before the loss is on W replicas, which may include this node. It is therefore on at
 /// least W - 1 of the N - 1 other replicas, and any N - W + 1 of those include one that has it. Once this node has
 /// caught up with that number of replicas in every partition, it holds all acknowledged writes. If the same number of
-/// replicas know that a key of this node was purged, the key is removed.
+/// replicas know that a key of this node was purged, the key is removed. The same replicas also show which
+/// operations may have been executed ([OperationCopy]).
 ///
 /// If too many data directories were lost for that, an operator names the remaining nodes. Their combined data is
 /// then all that exists, and this node must hold all of it before it serves requests. A remaining node that is also
@@ -38,6 +39,9 @@ public final class Rebuild {
     private final Map<Integer, Set<NodeId>> caughtUp = new TreeMap<>();
     /// The partitions from which all keys that the other replicas have purged are removed.
     private final Set<Integer> cleaned = new TreeSet<>();
+
+    /// For each partition, the peers whose operation ids this node has copied.
+    private final Map<Integer, Set<NodeId>> operationSources = new TreeMap<>();
 
     private final IntSupplier writeQuorumMin;
     /// The nodes that still had their data directories when all others were declared lost, or null if there was no
@@ -96,6 +100,10 @@ public final class Rebuild {
                     recordProgress(peer, partitions, oneIsEnough ? partitions : fullyCleaned);
                 }
             }
+            case ExchangeNotice.OperationsCopied(var peer, var partitions) ->
+                partitions.forEach(partition -> operationSources
+                        .computeIfAbsent(partition, _ -> new TreeSet<>())
+                        .add(peer));
             case ExchangeNotice.Fetched _,
                     ExchangeNotice.Ended _,
                     ExchangeNotice.GivenUp _,
@@ -122,6 +130,9 @@ public final class Rebuild {
         List<NodeId> sources = sourcesOf(partition, cluster);
         int needed = requiredSourceCount(sources, cluster);
         sources.retainAll(caughtUp.getOrDefault(partition, Collections.emptySet()));
+        if (safeguards.has(Safeguard.COPY_OPERATIONS)) {
+            sources.retainAll(operationSources.getOrDefault(partition, Collections.emptySet()));
+        }
         return sources.size() < needed || (needed > 0 && !cleaned.contains(partition));
     }
 

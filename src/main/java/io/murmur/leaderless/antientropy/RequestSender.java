@@ -89,7 +89,9 @@ public final class RequestSender {
     public boolean acceptReply(NodeId from, SyncReply reply) {
         boolean matches = pending != null && poll.includes(from) && pending.correlation() == reply.correlation();
         isProbeAnswered |= probe != null && probe.correlation() == reply.correlation();
-        if (reply instanceof SyncReply.Arriving) {
+        // A shortened reply is delivered again when it is complete.
+        if (reply instanceof SyncReply.Arriving
+                || (reply instanceof SyncReply.InPieces first && first.rest() != null)) {
             isReplyArriving |= matches;
             return false;
         }

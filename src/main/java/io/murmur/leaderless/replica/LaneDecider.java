@@ -103,10 +103,12 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         return state;
     }
 
-    /// Prepares the replicas after the node has started. A data directory that has lost data may have forgotten any
-    /// operation that began before this start.
+    /// Prepares the replicas after the node has started. A data directory that has lost data learns of earlier
+    /// operations while it is refilled ([InheritStep]).
     private void start(BatchDraft draft, LaneState state, LaneCommand.Start start, Now now) {
-        long forgottenUpTo = start.hasLostData() ? OperationId.firstSequenceAt(now.ownMillis()) : 0;
+        long forgottenUpTo = start.hasLostData() && !safeguards.has(Safeguard.COPY_OPERATIONS)
+                ? OperationId.firstSequenceAt(now.ownMillis())
+                : 0;
         for (ReplicaState replica : state.replicas()) {
             // The clock of a partition that this node does not own is cleared when a new incarnation begins.
             if (!replica.hasBegun()
@@ -187,6 +189,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         private final MergeStep merge;
         private final PurgeStep purge;
         private final EvictStep evict;
+        private final InheritStep inheritance;
         private final RowsStep rows;
         private final SpoolStep spools;
 
@@ -198,6 +201,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             this.merge = new MergeStep(draft, collections, namespaces, limits, safeguards, handle);
             this.purge = new PurgeStep(draft, collections, namespaces, handle.cluster(), limits, safeguards);
             this.evict = new EvictStep(draft, namespaces, handle.cluster(), limits, safeguards);
+            this.inheritance = new InheritStep(draft, namespaces, safeguards, handle);
             this.rows = new RowsStep(draft, collections, merge, execution);
             this.spools = new SpoolStep(rows);
             draft.listen(collections::onChanged);
@@ -231,7 +235,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 case ReplicaRequest.MergeChange request -> merge.mergeDelta(replica, loaded, request, isReplica, now);
                 case ReplicaRequest.Restore request -> merge.restore(replica, loaded, request, now);
                 case ReplicaRequest.FillVoid request -> fillVoid(draft, replica, loaded, request);
-                case ReplicaRequest.Joined _ -> recordJoined(draft, loaded, now);
+                case ReplicaRequest.Joined _ -> inheritance.join(loaded, now);
+                case ReplicaRequest.Inherit request -> inheritance.inherit(loaded, request, now);
                 case ReplicaRequest.PurgeVote(_, var key, var digest)
                 when !isReplica ->
                     purge.voteAsFallback(
@@ -297,7 +302,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                     ReplicaRequest.VoidVote _,
                     ReplicaRequest.PurgeVote _,
                     ReplicaRequest.PurgeBatchVote _ -> !isJoining;
-            case ReplicaRequest.FillVoid _, ReplicaRequest.Joined _ -> isJoining;
+            case ReplicaRequest.FillVoid _, ReplicaRequest.Joined _, ReplicaRequest.Inherit _ -> isJoining;
             case ReplicaRequest.Restore _, ReplicaRequest.Purge _, ReplicaRequest.PurgeBatch _ -> false;
         };
     }
@@ -323,6 +328,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.FillVoid _,
                     ReplicaRequest.RemovePurged _,
                     ReplicaRequest.Restore _,
+                    ReplicaRequest.Inherit _,
                     ReplicaRequest.Joined _ -> handle.hasRefusal(Refusal.DISK_FULL) ? Refusal.DISK_FULL : null;
             case ReplicaRequest.Recall _,
                     ReplicaRequest.ReadRows _,
@@ -334,17 +340,6 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                     ReplicaRequest.BatchChange _,
                     ReplicaRequest.Purge _ -> handle.hasRefusal(Refusal.BOOTSTRAPPING) ? Refusal.BOOTSTRAPPING : null;
         };
-    }
-
-    /// Records that this replica has copied the data of the other replicas. It has not copied their operation ids, so
-    /// it treats all earlier ids as possibly forgotten.
-    private void recordJoined(BatchDraft draft, Loaded loaded, Now now) {
-        int partition = loaded.request().routing().partition();
-        ReplicaEvent event = safeguards.has(Safeguard.FORGET_BEFORE_JOINING)
-                ? new ReplicaEvent.EventsLost(partition, OperationId.firstSequenceAt(now.ownMillis() + 1))
-                : new ReplicaEvent.Voted(partition);
-        draft.record(new Recorded(event, null, true));
-        draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
     /// Replies to a lookup with what this replica remembers of the operation, and with the key's object.

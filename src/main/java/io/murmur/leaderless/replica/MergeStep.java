@@ -359,7 +359,7 @@ final class MergeStep {
         DigestChange digestChange = new DigestChange(true, damage.digest(), digest);
         record(replica, row, newIds, new Effects(count, digestChange, true), now);
         if (!uncoveredDots.isEmpty()) {
-            recordLostEvents(partition, request.key(), uncoveredDots, now);
+            recordLostEvents(partition, request.key(), uncoveredDots);
         }
         if (collection != null && orphaned != null) {
             collection.corrections().replaceLostSpan(orphaned, uncoveredDots);
@@ -370,11 +370,11 @@ final class MergeStep {
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
-    /// Records and reports that the damaged row held events that no other replica has.
-    private void recordLostEvents(int partition, Key key, List<Dot> events, Now now) {
+    /// Records and reports that the damaged row held events that no other replica has. The window covers their
+    /// operations, but it is unknown which they are, so none of its ids counts as executed any more.
+    private void recordLostEvents(int partition, Key key, List<Dot> events) {
         if (safeguards.has(Safeguard.FORGET_OPERATIONS_AFTER_LOST_EVENT)) {
-            long forgottenUpTo = OperationId.firstSequenceAt(now.ownMillis());
-            draft.record(new Recorded(new ReplicaEvent.EventsLost(partition, forgottenUpTo), null, true));
+            draft.record(new Recorded(new ReplicaEvent.EventsLost(partition, 0), null, true));
         }
         draft.publishAfterDurable(new ReplicaNotice.EventsLost(partition, key, events));
     }

@@ -2,9 +2,11 @@ package io.murmur.leaderless.replica;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.machine.Invariant;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /// The operation ids that a replica has seen most recently, which it uses to detect retries. When the window is full,
 /// the oldest id is evicted. A window is mutable and belongs to the state of its replica.
@@ -14,10 +16,9 @@ import java.util.Arrays;
 /// certainly never seen here, regardless of clocks.
 ///
 /// The number of origins is limited. At the limit, the origin with the smallest stored sequence number is removed,
-/// and its number becomes a bound that applies to all origins.
+/// and its number becomes a bound that applies to all origins. A client whose clock is ahead thus keeps its own bound,
+/// and does not affect the others.
 public final class OperationWindow {
-
-    private static final int ORIGINS_MAX = 256;
 
     /// The number of longs in an entry of the ring: the origin, the sequence number, and the position of the previous
     /// id with the same hash.
@@ -106,10 +107,38 @@ public final class OperationWindow {
 
     /// Empties the window. Afterwards its ids, and the ids of all origins up to `sequence`, count as possibly seen.
     public void forgetAll(long sequence) {
-        for (; first < end; first++) {
-            forgetUpTo(ring[ringIndexOf(first) + 1]);
-        }
+        evictInto(this);
+        first = end;
         forgetUpTo(sequence);
+    }
+
+    private void evictInto(OperationWindow target) {
+        for (long position = first; position < end; position++) {
+            int index = ringIndexOf(position);
+            target.recordEvicted(ring[index], ring[index + 1]);
+        }
+    }
+
+    /// Treats the ids within `bounds` as possibly seen.
+    public void inherit(OperationBounds bounds) {
+        forgetUpTo(bounds.anyOrigin());
+        bounds.latest().forEach(operation -> recordEvicted(operation.origin(), operation.sequence()));
+    }
+
+    /// Returns bounds for all ids that this window holds or may have forgotten.
+    public OperationBounds bounds() {
+        OperationWindow all = new OperationWindow(1);
+        all.inherit(evicted());
+        evictInto(all);
+        return all.evicted();
+    }
+
+    private OperationBounds evicted() {
+        return new OperationBounds(
+                globalEvictedSequence,
+                IntStream.range(0, origins.length)
+                        .mapToObj(index -> new OperationId(origins[index], evictedSequences[index]))
+                        .toList());
     }
 
     public void add(OperationId operation) {
@@ -141,7 +170,7 @@ public final class OperationWindow {
         // For an absent origin, `binarySearch` returns -(insertion point) - 1.
         origins = insertAt(origins, -index - 1, origin);
         evictedSequences = insertAt(evictedSequences, -index - 1, sequence);
-        if (origins.length > ORIGINS_MAX) {
+        if (origins.length > OperationBounds.ORIGINS_MAX) {
             int smallest = 0;
             for (int i = 1; i < evictedSequences.length; i++) {
                 smallest = Long.compareUnsigned(evictedSequences[i], evictedSequences[smallest]) < 0 ? i : smallest;
@@ -171,10 +200,7 @@ public final class OperationWindow {
     }
 
     public void writeTo(BytesWriter out) {
-        out.i64(globalEvictedSequence).varint(origins.length);
-        for (int i = 0; i < origins.length; i++) {
-            out.i64(origins[i]).i64(evictedSequences[i]);
-        }
+        evicted().writeTo(out);
         out.varint(end - first);
         for (long position = first; position < end; position++) {
             int index = ringIndexOf(position);
@@ -185,10 +211,7 @@ public final class OperationWindow {
     /// Decodes a window. If it has more than `capacity` ids, the oldest ids are evicted.
     public static OperationWindow readFrom(BytesReader in, int capacity) {
         OperationWindow window = new OperationWindow(capacity);
-        window.globalEvictedSequence = in.i64();
-        for (int origins = in.count(ORIGINS_MAX); origins > 0; origins--) {
-            window.recordEvicted(in.i64(), in.i64());
-        }
+        window.inherit(OperationBounds.readFrom(in));
         // An encoded id has 16 bytes.
         int size = in.count(in.remaining() / 16);
         for (int i = 0; i < size; i++) {

@@ -9,6 +9,7 @@ import io.murmur.leaderless.replica.event.CountChange;
 import io.murmur.leaderless.replica.event.DigestChange;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.message.KeyCounts;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -76,6 +77,7 @@ public final class ReplicaState {
             case ReplicaEvent.Voted _ -> {}
             case ReplicaEvent.ClockCleared _ -> clock.clear();
             case ReplicaEvent.EventsLost(_, var forgottenUpTo) -> operations.forgetAll(forgottenUpTo);
+            case ReplicaEvent.OperationsInherited(_, var bounds) -> operations.inherit(bounds);
             case ReplicaEvent.Purged(_, var keyHash, var digest, var time, var count) -> {
                 count(count);
                 tree.change(keyHash, digest, 0);
@@ -217,6 +219,11 @@ public final class ReplicaState {
 
     DroppedKeys droppedKeys() {
         return droppedKeys;
+    }
+
+    /// Returns bounds for the operation ids that this replica, or one that it has replaced, may have seen.
+    public OperationBounds operationBounds() {
+        return operations.bounds();
     }
 
     OperationWindow operations() {

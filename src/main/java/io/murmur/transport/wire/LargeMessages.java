@@ -43,6 +43,7 @@ public final class LargeMessages {
             MessageKind.KEY_SHOWN,
             MessageKind.KEYS_SHOWN,
             MessageKind.KEY_EXPLAINED,
+            MessageKind.IN_PIECES,
             MessageKind.HELD);
 
     private final ChunkSender sender;

@@ -12,6 +12,10 @@ import io.murmur.cluster.ring.TestCluster;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.OperationBounds;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.ByteRate;
 import io.murmur.machine.NodeId;
@@ -68,16 +72,23 @@ class FillMachineTest {
         machine.on(input, cluster, new Now(0, 0), out);
         for (Output<ExchangeNotice> output : out.drain()) {
             if (output instanceof Output.Send<ExchangeNotice>(var to, SyncRequest request, _)) {
-                SyncReply reply = request instanceof SyncRequest.ShowClocks
-                        ? new SyncReply.ClocksShown(
-                                request.correlation(), List.of(new ReplicaClock(0, 3, 0, 0, new PartitionClock())))
-                        : new SyncReply.MissingSent(
-                                request.correlation(),
-                                List.of(),
-                                List.of(new SyncReply.Looked(0, 0, new PartitionClock(), true, true)));
-                run(machine, new FillMachine.Input.Answered(to, reply), cluster);
+                run(machine, new FillMachine.Input.Answered(to, replyTo(request)), cluster);
+            } else if (output instanceof Output.Send<ExchangeNotice>(_, ReplicaRequest request, _)) {
+                var stored = new ReplicaReply.Stored(request.routing().correlation(), StoredObject.ABSENT);
+                run(machine, new FillMachine.Input.Stored(stored), cluster);
             }
         }
+    }
+
+    private static SyncReply replyTo(SyncRequest request) {
+        long correlation = request.correlation();
+        if (request instanceof SyncRequest.ShowClocks) {
+            return new SyncReply.ClocksShown(correlation, List.of(new ReplicaClock(0, 3, 0, 0, new PartitionClock())));
+        }
+        return request instanceof SyncRequest.ShowOperations
+                ? new SyncReply.OperationsShown(correlation, List.of(OperationBounds.NONE))
+                : new SyncReply.MissingSent(
+                        correlation, List.of(), List.of(new SyncReply.Looked(0, 0, new PartitionClock(), true, true)));
     }
 
     private static ClusterState inJointStage(Predicate<NodeId> isReachable) {

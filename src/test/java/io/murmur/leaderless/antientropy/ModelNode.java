@@ -1,5 +1,6 @@
 package io.murmur.leaderless.antientropy;
 
+import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
@@ -15,6 +16,10 @@ import io.murmur.leaderless.antientropy.answer.SurveyAnswer;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.antientropy.pieces.PieceLimits;
+import io.murmur.leaderless.antientropy.pieces.PieceMachine;
+import io.murmur.leaderless.antientropy.pieces.PieceNotice;
+import io.murmur.leaderless.antientropy.pieces.ReplyShortener;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.replica.LaneCommand;
 import io.murmur.leaderless.replica.LaneDecider;
@@ -44,6 +49,7 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Output;
+import io.murmur.machine.Outputs;
 import io.murmur.machine.RecordedOutputs;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
@@ -56,6 +62,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +93,9 @@ public final class ModelNode implements Holdings {
     private final Map<Integer, NavigableMap<Dot, Key>> dots = new TreeMap<>();
     private final Set<Key> unreadable = new TreeSet<>();
     private final List<ExchangeNotice> notices = new ArrayList<>();
+    private final Set<Key> oversizedKeys = new TreeSet<>();
+    private @Nullable ReplyShortener shortener;
+    private @Nullable PieceMachine pieces;
     private int sourcesNeeded;
     private Set<Integer> freeing = Set.of();
     private long operations;
@@ -134,6 +144,16 @@ public final class ModelNode implements Holdings {
         sourcesNeeded = sources;
     }
 
+    void repairInPieces(PieceLimits limits, CommonFeatures features) {
+        shortener = new ReplyShortener(limits, features);
+        pieces = new PieceMachine(limits, this, new DialogueTable(~id.bits()).openPermanent());
+    }
+
+    /// Returns the keys that were too large to merge.
+    Set<Key> oversizedKeys() {
+        return oversizedKeys;
+    }
+
     /// Marks a range of this node's own counters as void.
     void voidOwn(int partition, long from, long to) {
         var gap = new ReplicaEvent.GapVoided(partition, lane.self(), from, to);
@@ -156,19 +176,51 @@ public final class ModelNode implements Holdings {
     public List<Output<ExchangeNotice>> on(NodeId from, Message message, Now now) {
         return switch (message) {
             case SyncMessage.Announced announced -> step(new ExchangeInput.Announced(from, announced), now);
-            case SyncReply reply -> step(new ExchangeInput.Answered(from, reply), now);
-            case SyncRequest request -> List.of(new Output.Send<>(from, answer(request)));
+            case SyncReply reply ->
+                step(
+                        (machine, out) -> machine.onReply(from, reply, now, out),
+                        new ExchangeInput.Answered(from, reply),
+                        now);
+            case SyncRequest request ->
+                List.of(new Output.Send<>(
+                        from,
+                        shortener == null || from.equals(id)
+                                ? answer(request)
+                                : shortener.shorten(request, answer(request))));
             case ReplicaRequest.Change change -> store(change, now);
             default -> throw new IllegalStateException("nobody handles " + message);
         };
     }
 
     List<Output<ExchangeNotice>> tick(Now now) {
-        return step(new ExchangeInput.Ticked(sourcesNeeded, 0, changes, freeing), now);
+        return step(
+                (machine, out) -> machine.tick(now, out),
+                new ExchangeInput.Ticked(sourcesNeeded, 0, changes, freeing),
+                now);
     }
 
     void setFreeing(Set<Integer> partitions) {
         freeing = partitions;
+    }
+
+    /// Handles `input`, and then runs a step of the [PieceMachine] if this node has one.
+    private List<Output<ExchangeNotice>> step(
+            BiConsumer<PieceMachine, Outputs<PieceNotice>> ofPieces, ExchangeInput input, Now now) {
+        List<Output<ExchangeNotice>> sends = new ArrayList<>(step(input, now));
+        RecordedOutputs<PieceNotice> out = new RecordedOutputs<>();
+        if (pieces != null) {
+            ofPieces.accept(pieces, out);
+        }
+        for (Output<PieceNotice> output : out.drain()) {
+            if (output instanceof Output.Send<PieceNotice>(var to, var message, _)) {
+                sends.add(new Output.Send<>(to, message));
+            } else if (output instanceof Output.Publish<PieceNotice>(PieceNotice.Replied(var peer, var reply))) {
+                sends.addAll(step(new ExchangeInput.Answered(peer, reply), now));
+            } else if (output instanceof Output.Publish<PieceNotice>(PieceNotice.TooLarge(_, var object))) {
+                oversizedKeys.add(object.key());
+            }
+        }
+        return sends;
     }
 
     private List<Output<ExchangeNotice>> step(ExchangeInput input, Now now) {

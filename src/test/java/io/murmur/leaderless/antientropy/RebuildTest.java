@@ -33,9 +33,25 @@ class RebuildTest {
         return new ExchangeNotice.PurgedRemoved(peer, List.of(partitions), isEnough ? List.of(partitions) : List.of());
     }
 
+    private static Rebuild withOperations(Rebuild rebuild) {
+        List.of(B, C).forEach(peer -> rebuild.recordProgress(new ExchangeNotice.OperationsCopied(peer, List.of(0, 1))));
+        return rebuild;
+    }
+
+    @Test
+    void needsTheOperationIdsOfEachSource() {
+        Rebuild rebuild = Rebuild.of(() -> 2, Safeguards.ALL);
+        rebuild.recordProgress(agreed(B, 0, 1));
+        rebuild.recordProgress(agreed(C, 0, 1));
+        rebuild.recordProgress(new ExchangeNotice.OperationsCopied(B, List.of(0, 1)));
+        assertFalse(rebuild.isDone(CLUSTER));
+        rebuild.recordProgress(new ExchangeNotice.OperationsCopied(C, List.of(0, 1)));
+        assertTrue(rebuild.isDone(CLUSTER));
+    }
+
     @Test
     void twoOthersOfThreeMustAgreeWhenWritesNeedTwo() {
-        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
+        Rebuild bootstrap = withOperations(Rebuild.of(() -> 2, Safeguards.ALL));
         bootstrap.recordProgress(agreed(B, 0, 1));
         bootstrap.recordProgress(agreed(B, 0, 1));
         assertFalse(bootstrap.isDone(CLUSTER));
@@ -48,7 +64,7 @@ class RebuildTest {
     /// Data that only this node has keeps the replicas from being equal, and the others may not fetch it yet.
     @Test
     void catchingUpAndCleanupIsEnough() {
-        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
+        Rebuild bootstrap = withOperations(Rebuild.of(() -> 2, Safeguards.ALL));
         bootstrap.recordProgress(weeded(B, false, 0, 1));
         bootstrap.recordProgress(new ExchangeNotice.Ended(C, 2));
         bootstrap.recordProgress(weeded(C, true, 0));
@@ -59,8 +75,8 @@ class RebuildTest {
     /// The node may still hold keys that the others have purged.
     @Test
     void catchingUpAloneIsNotEnough() {
-        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
-        Rebuild careless = Rebuild.of(() -> 2, Safeguards.without(Safeguard.DROP_PURGED_AFTER_LOSS));
+        Rebuild bootstrap = withOperations(Rebuild.of(() -> 2, Safeguards.ALL));
+        Rebuild careless = withOperations(Rebuild.of(() -> 2, Safeguards.without(Safeguard.DROP_PURGED_AFTER_LOSS)));
         for (Rebuild each : List.of(bootstrap, careless)) {
             each.recordProgress(new ExchangeNotice.CaughtUp(B, List.of(0, 1)));
             each.recordProgress(new ExchangeNotice.CaughtUp(C, List.of(0, 1)));
@@ -73,8 +89,8 @@ class RebuildTest {
     /// enough.
     @Test
     void quorumChangeRequiresAnotherCleanup() {
-        Rebuild careful = Rebuild.of(() -> 3, Safeguards.ALL);
-        Rebuild careless = Rebuild.of(() -> 3, Safeguards.without(Safeguard.DROP_PURGED_WITH_QUORUM));
+        Rebuild careful = withOperations(Rebuild.of(() -> 3, Safeguards.ALL));
+        Rebuild careless = withOperations(Rebuild.of(() -> 3, Safeguards.without(Safeguard.DROP_PURGED_WITH_QUORUM)));
         List.of(careful, careless).forEach(each -> each.recordProgress(weeded(B, false, 0, 1)));
         assertFalse(careful.isDone(CLUSTER));
         assertTrue(careless.isDone(CLUSTER));
@@ -85,14 +101,14 @@ class RebuildTest {
 
     @Test
     void oneOtherIsEnoughWhenWritesNeedAll() {
-        Rebuild bootstrap = Rebuild.of(() -> 3, Safeguards.ALL);
+        Rebuild bootstrap = withOperations(Rebuild.of(() -> 3, Safeguards.ALL));
         bootstrap.recordProgress(agreed(C, 0, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
     }
 
     @Test
     void requiresAtMostAllOtherReplicas() {
-        Rebuild bootstrap = Rebuild.of(() -> 1, Safeguards.ALL);
+        Rebuild bootstrap = withOperations(Rebuild.of(() -> 1, Safeguards.ALL));
         bootstrap.recordProgress(agreed(C, 0, 1));
         assertFalse(bootstrap.isDone(CLUSTER));
         bootstrap.recordProgress(agreed(B, 0, 1));
@@ -107,7 +123,7 @@ class RebuildTest {
 
     @Test
     void withoutSafeguardOnePeerIsEnough() {
-        Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.without(Safeguard.BOOTSTRAP_FROM_ENOUGH));
+        Rebuild bootstrap = withOperations(Rebuild.of(() -> 2, Safeguards.without(Safeguard.BOOTSTRAP_FROM_ENOUGH)));
         bootstrap.recordProgress(agreed(B, 0, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
     }
@@ -116,9 +132,9 @@ class RebuildTest {
     /// nodes agree.
     @Test
     void survivorWaitsForAllOtherSurvivors() {
-        Rebuild bootstrap = Rebuild.fromSurvivors(Set.of(SELF, B, C), C::equals, Safeguards.ALL);
-        Rebuild careless =
-                Rebuild.fromSurvivors(Set.of(B, C), C::equals, Safeguards.without(Safeguard.RECOVER_FROM_ALL));
+        Rebuild bootstrap = withOperations(Rebuild.fromSurvivors(Set.of(SELF, B, C), C::equals, Safeguards.ALL));
+        Rebuild careless = withOperations(
+                Rebuild.fromSurvivors(Set.of(B, C), C::equals, Safeguards.without(Safeguard.RECOVER_FROM_ALL)));
         for (Rebuild each : List.of(bootstrap, careless)) {
             each.recordProgress(weeded(B, true, 0, 1));
             each.recordProgress(weeded(C, true, 0, 1));

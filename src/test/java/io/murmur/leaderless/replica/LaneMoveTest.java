@@ -32,17 +32,18 @@ class LaneMoveTest {
         return answerOf(new TestLane(0xA, safeguards), merge);
     }
 
-    /// The replica that it replaces may have executed the operation.
+    /// The node may have seen the operation as a fallback node, whose data was lost later.
     @Test
-    void newReplicaDoesNotDenyEarlierOperations() {
+    void newReplicaDoesNotConfirmEarlierOperations() {
         assertEquals("FORGOTTEN", memoryAfterJoining(Safeguards.ALL));
-        assertEquals("NEVER", memoryAfterJoining(Safeguards.without(Safeguard.FORGET_BEFORE_JOINING)));
+        assertEquals("SEEN", memoryAfterJoining(Safeguards.without(Safeguard.FORGET_BEFORE_JOINING)));
     }
 
     private static String memoryAfterJoining(Safeguards safeguards) {
         TestLane lane = new TestLane(0xA, safeguards);
+        OperationId earlier = lane.write("k", "v", null).siblings().getFirst().operation();
+        lane.write("k", "later", null);
         lane.handle(new ReplicaRequest.Joined(lane.routing()));
-        var earlier = new OperationId(1, OperationId.firstSequenceAt(TestLane.WALL - 1));
         var recall = new ReplicaRequest.Recall(lane.routing(), Key.of("k"), earlier);
         return ((ReplicaReply.Recalled) answerOf(lane, recall)).memory().name();
     }

@@ -10,6 +10,7 @@ import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -121,6 +122,7 @@ class LaneRestartTest {
         OperationId after = new OperationId(7, OperationId.firstSequenceAt(TestLane.WALL) + 1);
         assertEquals(ReplicaReply.Memory.NEVER, memory(before));
         lane.restartOn(TestLane.blank(), 2, false);
+        lane.handle(new ReplicaRequest.Inherit(lane.routing(), new OperationBounds(0, List.of(before)), 1));
         assertEquals(ReplicaReply.Memory.FORGOTTEN, memory(before));
         assertEquals(ReplicaReply.Memory.NEVER, memory(after));
         lane.snapshot();

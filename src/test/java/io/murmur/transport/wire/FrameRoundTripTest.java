@@ -131,6 +131,7 @@ class FrameRoundTripTest {
                 ReplicaRequest.Evict.class,
                 SyncReply.Arriving.class,
                 ReplicaRequest.Joined.class,
+                ReplicaRequest.Inherit.class,
                 SyncRequest.ListDead.class,
                 SyncReply.DeadListed.class));
         assertTrue(all.size() >= 40, "found only " + all);

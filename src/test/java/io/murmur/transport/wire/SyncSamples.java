@@ -2,6 +2,7 @@ package io.murmur.transport.wire;
 
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.leaderless.antientropy.message.KeyedObject;
+import io.murmur.leaderless.antientropy.message.LargeObject;
 import io.murmur.leaderless.antientropy.message.ListedKey;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.Scope;
@@ -15,6 +16,7 @@ import io.murmur.leaderless.merkle.Sketch;
 import io.murmur.leaderless.operation.message.Envelope;
 import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.value.MoveMark;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -145,6 +147,17 @@ final class SyncSamples {
                         List.of(new KeyedObject(255, Key.of("a"), object)),
                         true,
                         new ReplicaClock(255, 300, 5, 200, other)));
+        named.put("sync-show-operations", new SyncRequest.ShowOperations(CORRELATION, List.of(3, 255)));
+        var bounds = new OperationBounds(77, List.of(new OperationId(-5, 1L << 60)));
+        named.put(
+                "sync-operations-shown",
+                new SyncReply.OperationsShown(CORRELATION, List.of(bounds, OperationBounds.NONE)));
+        var large = new LargeObject(255, Key.of("a"), -7, 1 << 30, object.context());
+        var rest = new SyncReply.ObjectsSent(
+                CORRELATION, List.of(new KeyedObject(255, Key.of("a"), StoredObject.ABSENT)), false);
+        named.put("sync-send-piece", new SyncRequest.SendPiece(CORRELATION, large, 300, 1 << 20));
+        named.put("sync-in-pieces-first", new SyncReply.InPieces(CORRELATION, large, Value.EMPTY, rest));
+        named.put("sync-in-pieces", new SyncReply.InPieces(CORRELATION, large, Value.of("piece"), null));
         named.put("sync-explain-key", new SyncRequest.ExplainKey(CORRELATION, 255, Key.of("user:{42}")));
         named.put(
                 "sync-key-explained",
@@ -170,7 +183,7 @@ final class SyncSamples {
     /// @param object creates random objects
     Message next(Supplier<StoredObject> object) {
         long correlation = random.nextLong();
-        return switch (random.nextInt(30)) {
+        return switch (random.nextInt(35)) {
             case 0 -> new SyncMessage.Announced(correlation, random.nextLong(), random.nextLong());
             case 1 -> new SyncRequest.DescribeHoldings(correlation, scope(), random.nextInt(100));
             case 2 -> new SyncRequest.ShowClocks(correlation, partitions());
@@ -227,6 +240,14 @@ final class SyncSamples {
                         objects(object),
                         random.nextBoolean(),
                         keyShown(correlation, object).clock());
+            case 30 -> new SyncRequest.ShowOperations(correlation, partitions());
+            case 31 ->
+                new SyncReply.OperationsShown(
+                        correlation,
+                        List.of(new OperationBounds(
+                                random.nextLong(), List.of(new OperationId(random.nextLong(), random.nextLong())))));
+            case 32 -> new SyncRequest.SendPiece(correlation, large(object.get()), random.nextInt(100), amount());
+            case 33 -> new SyncReply.InPieces(correlation, large(object.get()), Value.of("piece" + amount()), null);
             default -> new SyncReply.Declined(correlation, refusal());
         };
     }
@@ -354,5 +375,10 @@ final class SyncSamples {
                 .map(partition ->
                         new MoveMark(partition, random.nextLong(), new Dot(writer, 1 + random.nextInt(1_000))))
                 .toList();
+    }
+
+    private LargeObject large(StoredObject object) {
+        return new LargeObject(
+                partition(), Key.of("large"), random.nextLong(), 100 + random.nextInt(1 << 30), object.context());
     }
 }

@@ -8,6 +8,7 @@ import io.murmur.leaderless.replica.LaneState;
 import io.murmur.leaderless.replica.ReplicaState;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.rows.RowStore;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.IntervalSet;
 import io.murmur.leaderless.version.PartitionClock;
@@ -17,6 +18,8 @@ import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +85,7 @@ public final class LaneSurveyor {
                 new SurveyAnswer.OfInspection(
                         segmentItems(lane, List.of(partition)), checkSegment(lane, partition, segment));
             case Survey.OfClocks(var partitions) -> new SurveyAnswer.OfClocks(clocks(lane, partitions, cluster));
+            case Survey.OfOperations(var partitions) -> operations(lane, partitions);
             case Survey.OfMissing missing -> missing(lane, missing, cluster);
         };
     }
@@ -148,6 +152,12 @@ public final class LaneSurveyor {
                     replica.clock().copy()));
         }
         return clocks;
+    }
+
+    private static SurveyAnswer operations(LaneState lane, List<Integer> partitions) {
+        SortedMap<Integer, OperationBounds> bounds = new TreeMap<>();
+        replicas(lane, partitions).forEach(replica -> bounds.put(replica.partition(), replica.operationBounds()));
+        return new SurveyAnswer.OfOperations(bounds);
     }
 
     private SurveyAnswer missing(LaneState lane, Survey.OfMissing survey, ClusterState cluster) {

@@ -2,6 +2,7 @@ package io.murmur.leaderless.antientropy.answer;
 
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.antientropy.message.KeyedObject;
+import io.murmur.leaderless.antientropy.message.LargeObject;
 import io.murmur.leaderless.antientropy.message.ListedKey;
 import io.murmur.leaderless.antientropy.message.Scope;
 import io.murmur.leaderless.antientropy.message.SyncReply;
@@ -15,11 +16,13 @@ import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.rows.RowSender;
 import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -67,6 +70,7 @@ public final class Responder {
                 new Survey.OfSegments(partitions);
             case SyncRequest.DescribeHoldings(_, Scope.Keys _, _) -> null;
             case SyncRequest.ShowClocks(_, var partitions) -> new Survey.OfClocks(partitions);
+            case SyncRequest.ShowOperations(_, var partitions) -> new Survey.OfOperations(partitions);
             case SyncRequest.SendMissing(_, var known, var bytesMax) ->
                 new Survey.OfMissing(known, Math.clamp(bytesMax / ASSUMED_OBJECT_BYTES, DOTS_MIN, DOTS_MAX));
             case SyncRequest.SendDeltas(var missing) -> surveyFor(missing, cluster);
@@ -76,6 +80,7 @@ public final class Responder {
             case SyncRequest.Inspect(_, var partition, var segment, _) ->
                 new Survey.OfInspection(partition, segment);
             case SyncRequest.SendObjects _,
+                    SyncRequest.SendPiece _,
                     SyncRequest.ListKeys _,
                     SyncRequest.ListDead _,
                     SyncRequest.ListElements _ -> null;
@@ -96,6 +101,9 @@ public final class Responder {
             case SyncRequest.ShowClocks _
             when surveyAnswer instanceof SurveyAnswer.OfClocks(var clocks) ->
                 new SyncReply.ClocksShown(correlation, clocks);
+            case SyncRequest.ShowOperations _
+            when surveyAnswer instanceof SurveyAnswer.OfOperations(var bounds) ->
+                new SyncReply.OperationsShown(correlation, List.copyOf(bounds.values()));
             case SyncRequest.SendMissing(_, _, var bytesMax)
             when surveyAnswer instanceof SurveyAnswer.OfMissing(var replicas) ->
                 new MissingAnswer(holdings, bytesMax, reportsUnread).build(correlation, replicas);
@@ -124,11 +132,13 @@ public final class Responder {
                 yield reply instanceof SyncReply.MissingSent page ? Deltas.of(page, missing.known()) : reply;
             }
             case SyncRequest.SendObjects sendObjects -> objects(sendObjects, holdings);
+            case SyncRequest.SendPiece piece -> piece(piece, holdings);
             case SyncRequest.ListKeys(_, var segments) -> listKeys(correlation, segments, holdings);
             case SyncRequest.ListElements elements -> listElements(elements, holdings);
             case SyncRequest.ListDead dead -> listDeadKeys(dead, holdings);
             case SyncRequest.DescribeHoldings _,
                     SyncRequest.ShowClocks _,
+                    SyncRequest.ShowOperations _,
                     SyncRequest.SendMissing _,
                     SyncRequest.ShowKey _,
                     SyncRequest.ShowKeys _,
@@ -233,6 +243,16 @@ public final class Responder {
         }
         // If the size limit was not reached, the reply contains all requested objects that still exist.
         return new SyncReply.ObjectsSent(request.correlation(), objects, bytes < request.bytesMax());
+    }
+
+    private static SyncReply piece(SyncRequest.SendPiece request, Holdings holdings) {
+        LargeObject large = request.object();
+        StoredObject object = holdings.object(large.partition(), large.key());
+        byte[] encoded =
+                object != null && ObjectDigest.contentOf(object) == large.digest() ? object.encoded() : new byte[0];
+        int from = Math.min(request.offset(), encoded.length);
+        byte[] piece = Arrays.copyOfRange(encoded, from, from + Math.min(request.bytesMax(), encoded.length - from));
+        return new SyncReply.InPieces(request.correlation(), large, Value.ofOwned(piece), null);
     }
 
     private static boolean containsItemOf(long[] items, Holdings.IndexedKey stored) {

@@ -31,6 +31,13 @@ public sealed interface Survey {
         }
     }
 
+    /// Asks for the bounds of the operation ids that each replica has seen.
+    record OfOperations(List<Integer> partitions) implements Survey {
+        public OfOperations {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
     /// Asks for the segments of one partition as [Items], and whether `segment` matches the table.
     record OfInspection(int partition, int segment) implements Survey {
         @Override

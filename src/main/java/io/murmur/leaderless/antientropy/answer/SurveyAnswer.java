@@ -3,6 +3,7 @@ package io.murmur.leaderless.antientropy.answer;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.merkle.ItemList;
 import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.InvariantViolation;
@@ -11,6 +12,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// A lane's reply to a [Survey]. It describes the lane's durable clocks or Merkle trees at one moment. An *item* is a
@@ -41,6 +44,9 @@ public sealed interface SurveyAnswer {
             clocks = List.copyOf(clocks);
         }
     }
+
+    /// The bounds of the operation ids that each replica has seen, by partition.
+    record OfOperations(SortedMap<Integer, OperationBounds> bounds) implements SurveyAnswer {}
 
     /// For each replica, the events that the requester does not know.
     record OfMissing(List<Missing> replicas) implements SurveyAnswer {
@@ -105,6 +111,11 @@ public sealed interface SurveyAnswer {
         if (left instanceof OfClocks(var clocks) && right instanceof OfClocks(var rightValues)) {
             return new OfClocks(
                     Stream.concat(clocks.stream(), rightValues.stream()).toList());
+        }
+        if (left instanceof OfOperations(var bounds) && right instanceof OfOperations(var rightValues)) {
+            SortedMap<Integer, OperationBounds> combined = new TreeMap<>(bounds);
+            combined.putAll(rightValues);
+            return new OfOperations(combined);
         }
         if (left instanceof OfMissing(var replicas) && right instanceof OfMissing(var rightValues)) {
             return new OfMissing(Stream.concat(replicas.stream(), rightValues.stream())

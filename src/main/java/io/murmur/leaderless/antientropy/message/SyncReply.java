@@ -3,9 +3,11 @@ package io.murmur.leaderless.antientropy.message;
 import io.murmur.leaderless.merkle.ItemList;
 import io.murmur.leaderless.merkle.Sketch;
 import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.machine.Value;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,13 @@ public sealed interface SyncReply extends SyncMessage {
     record ClocksShown(long correlation, List<ReplicaClock> clocks) implements SyncReply {
         public ClocksShown {
             clocks = List.copyOf(clocks);
+        }
+    }
+
+    /// The bounds of the operation ids that the requested replicas have seen, by ascending partition.
+    record OperationsShown(long correlation, List<OperationBounds> bounds) implements SyncReply {
+        public OperationsShown {
+            bounds = List.copyOf(bounds);
         }
     }
 
@@ -81,6 +90,17 @@ public sealed interface SyncReply extends SyncMessage {
             objects = List.copyOf(objects);
         }
     }
+
+    /// A part of a reply whose last object does not fit into a message. The first part has the `rest`, and the others
+    /// each answer a [SyncRequest.SendPiece].
+    ///
+    /// @param piece the requested part of the object's encoding. It is empty if the object has changed
+    /// @param rest the reply with an absent object in place of the large one, or null
+    record InPieces(
+            long correlation,
+            LargeObject object,
+            Value piece,
+            @Nullable SyncReply rest) implements SyncReply {}
 
     /// The keys of the requested segments.
     record KeysListed(long correlation, List<ListedKey> keys) implements SyncReply {

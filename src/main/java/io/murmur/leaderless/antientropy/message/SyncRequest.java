@@ -27,6 +27,15 @@ public sealed interface SyncRequest extends SyncMessage {
         }
     }
 
+    /// Requests the bounds of the operation ids that the replicas of these partitions have seen.
+    ///
+    /// @param partitions the partitions in ascending order
+    record ShowOperations(long correlation, List<Integer> partitions) implements SyncRequest {
+        public ShowOperations {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
     /// Requests one page of the events that `known` does not cover.
     ///
     /// @param known the dots that the requester does not need, sorted by partition. The roots are ignored
@@ -54,6 +63,9 @@ public sealed interface SyncRequest extends SyncMessage {
             segments = List.copyOf(segments);
         }
     }
+
+    /// Requests a part of the encoding of an object that a reply has left out ([SyncReply.InPieces]).
+    record SendPiece(long correlation, LargeObject object, int offset, int bytesMax) implements SyncRequest {}
 
     /// Requests the keys of these segments, with the digests of their objects according to the index.
     record ListKeys(long correlation, List<Scope.Segment> segments) implements SyncRequest {

@@ -9,7 +9,7 @@
 ///
 /// The event index still lists the events of a damaged row. If the other replicas lack one of them, it may still be in
 /// flight, so the replica asks them again. After eleven minutes, longer than any operation, the event is logged and
-/// counted as lost. The replica then reports all earlier operation ids as possibly forgotten.
+/// counted as lost. The replica then reports all operation ids that it has seen as possibly forgotten.
 ///
 /// A node requests eight keys at a time. If both an object and its index row are gone, anti-entropy fetches the key.
 @NullMarked

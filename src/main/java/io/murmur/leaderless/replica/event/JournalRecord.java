@@ -4,6 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.merkle.MerkleTree;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -37,6 +38,7 @@ public final class JournalRecord {
     private static final int EVENTS_LOST = 10;
     private static final int CLOCK_CLEARED = 11;
     private static final int WRITER_RENEWED = 12;
+    private static final int OPERATIONS_INHERITED = 13;
     private static final int EVENTS_MAX = 1 << 20;
     private static final int PARTITION_MAX = (1 << 14) - 1;
 
@@ -64,6 +66,7 @@ public final class JournalRecord {
                         ReplicaEvent.Voted _,
                         ReplicaEvent.ClockCleared _,
                         ReplicaEvent.EventsLost _,
+                        ReplicaEvent.OperationsInherited _,
                         ReplicaEvent.Purged _ -> {}
                 case ReplicaEvent.WriterRenewed renewed -> addIfAbsent(actors, renewed.writer());
                 case ReplicaEvent.GapVoided gap -> addIfAbsent(actors, gap.actor());
@@ -96,6 +99,8 @@ public final class JournalRecord {
                 out.u8(TREE_CORRECTED).varint(partition).varint(segment).i64(correction);
             case ReplicaEvent.EventsLost(var partition, var forgottenUpTo) ->
                 out.u8(EVENTS_LOST).varint(partition).i64(forgottenUpTo);
+            case ReplicaEvent.OperationsInherited(var partition, var bounds) ->
+                bounds.writeTo(out.u8(OPERATIONS_INHERITED).varint(partition));
             case ReplicaEvent.WriterRenewed(var partition, var writer) ->
                 out.u8(WRITER_RENEWED).varint(partition).varint(actors.indexOf(writer));
             case ReplicaEvent.ClockCleared(var partition) ->
@@ -175,6 +180,7 @@ public final class JournalRecord {
             case CLOCK_CLEARED -> new ReplicaEvent.ClockCleared(partition);
             case VOTED -> new ReplicaEvent.Voted(partition);
             case EVENTS_LOST -> new ReplicaEvent.EventsLost(partition, in.i64());
+            case OPERATIONS_INHERITED -> new ReplicaEvent.OperationsInherited(partition, OperationBounds.readFrom(in));
             case PURGED -> new ReplicaEvent.Purged(partition, in.i64(), in.i64(), in.i64(), CountChange.readFrom(in));
             case OBJECT_CHANGED, OBJECT_CHANGED_WITHOUT_OLD_DIGEST ->
                 readObjectChanged(in, partition, actors, kind == OBJECT_CHANGED);

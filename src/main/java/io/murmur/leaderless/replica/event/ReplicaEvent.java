@@ -1,5 +1,6 @@
 package io.murmur.leaderless.replica.event;
 
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -45,6 +46,9 @@ public sealed interface ReplicaEvent extends Message {
     ///
     /// @param forgottenUpTo the sequence number up to which the replica may have forgotten executed operations
     record EventsLost(int partition, long forgottenUpTo) implements ReplicaEvent {}
+
+    /// The replica treats the operation ids within `bounds`, which another replica has seen, as possibly forgotten.
+    record OperationsInherited(int partition, OperationBounds bounds) implements ReplicaEvent {}
 
     /// The replica has cleared its clock. The clock covered events whose rows this node had handed off to the
     /// replicas, and this node may have become a replica since its data directory was saved.

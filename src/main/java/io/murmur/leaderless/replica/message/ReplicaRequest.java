@@ -7,6 +7,7 @@ import io.murmur.leaderless.rows.Spool;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ObjectDigest;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
@@ -273,9 +274,14 @@ public sealed interface ReplicaRequest extends Message {
     /// Asks the replica to record that the counters `from` to `to` of `actor` are void: no event will ever use them.
     record FillVoid(Routing routing, ActorId actor, long from, long to) implements Change {}
 
-    /// Notifies a joining replica that it has copied the data of the other replicas, but not their operation ids.
+    /// Notifies a joining replica that it has copied the data of the other replicas.
     /// Only the replica's own node sends this request. The reply also confirms that all earlier changes are synced.
     record Joined(Routing routing) implements Change {}
+
+    /// Tells a replica which operation ids another replica has seen. Only the replica's own node sends this request.
+    ///
+    /// @param sources the number of replicas whose ids this replica will have when it has finished catching up
+    record Inherit(Routing routing, OperationBounds bounds, int sources) implements Change {}
 
     /// Asks for the object of a key, or for only its digest if the object is larger than `fullBytesMax`.
     record Read(Routing routing, Key key, int fullBytesMax) implements Query {}

@@ -118,6 +118,20 @@ public enum MessageKind {
     SHOW_KEYS(93, MEMBER, SyncRequest.ShowKeys.class, InspectionBodies::writeShowKeys, InspectionBodies::readShowKeys),
     KEYS_SHOWN(
             94, MEMBER, SyncReply.KeysShown.class, InspectionBodies::writeKeysShown, InspectionBodies::readKeysShown),
+    SHOW_OPERATIONS(
+            187,
+            MEMBER,
+            SyncRequest.ShowOperations.class,
+            SyncBodies::writeShowOperations,
+            SyncBodies::readShowOperations),
+    OPERATIONS_SHOWN(
+            188,
+            MEMBER,
+            SyncReply.OperationsShown.class,
+            SyncBodies::writeOperationsShown,
+            SyncBodies::readOperationsShown),
+    SEND_PIECE(189, MEMBER, SyncRequest.SendPiece.class, PieceBodies::writeSendPiece, PieceBodies::readSendPiece),
+    IN_PIECES(190, MEMBER, SyncReply.InPieces.class, PieceBodies::writeInPieces, PieceBodies::readInPieces),
     RUN_MERGES(95, MEMBER, RunRequest.Merges.class, RunBodies::writeMerges, RunBodies::readMerges),
     RUN_COMPARISONS(96, MEMBER, RunRequest.Comparisons.class, RunBodies::writeComparisons, RunBodies::readComparisons),
     RUN_ACKNOWLEDGED(

@@ -24,6 +24,7 @@ import io.murmur.leaderless.antientropy.message.SyncRequest.ShowClocks;
 import io.murmur.leaderless.merkle.ItemList;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.merkle.Sketch;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;
@@ -265,5 +266,29 @@ final class SyncBodies {
             objects.add(new KeyedObject(Fields.readPartition(in), Fields.readKey(in), Fields.readObject(in)));
         }
         return objects;
+    }
+
+    static void writeShowOperations(SyncRequest.ShowOperations request, BytesWriter out) {
+        // The two requests have the same fields.
+        writeShowClocks(new ShowClocks(request.correlation(), request.partitions()), out);
+    }
+
+    static SyncRequest.ShowOperations readShowOperations(BytesReader in) {
+        ShowClocks request = readShowClocks(in);
+        return new SyncRequest.ShowOperations(request.correlation(), request.partitions());
+    }
+
+    static void writeOperationsShown(SyncReply.OperationsShown shown, BytesWriter out) {
+        out.i64(shown.correlation()).varint(shown.bounds().size());
+        shown.bounds().forEach(bounds -> bounds.writeTo(out));
+    }
+
+    static SyncReply.OperationsShown readOperationsShown(BytesReader in) {
+        long correlation = in.i64();
+        List<OperationBounds> bounds = new ArrayList<>();
+        for (int left = in.count(in.remaining()); left > 0; left--) {
+            bounds.add(OperationBounds.readFrom(in));
+        }
+        return new SyncReply.OperationsShown(correlation, bounds);
     }
 }

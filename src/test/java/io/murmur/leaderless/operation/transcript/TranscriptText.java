@@ -179,6 +179,7 @@ final class TranscriptText {
             case ReplicaRequest.SpoolRows _ -> "spool rows";
             case ReplicaRequest.SpoolHeld _ -> "spool held";
             case ReplicaRequest.MaintainRows _ -> "maintain rows";
+            case ReplicaRequest.Inherit _ -> "inherit operations";
             case ReplicaRequest.Joined _ -> "joined";
             case ReplicaRequest.Count _ -> "count";
             case ReplicaRequest.ReadClock _ -> "read clock";
@@ -276,6 +277,7 @@ final class TranscriptText {
             case ReplicaEvent.TreeCorrected(_, var segment, _) -> "corrects segment " + segment;
             case ReplicaEvent.WriterRenewed(_, var writer) -> "writes as " + writer;
             case ReplicaEvent.Voted _ -> "vouches";
+            case ReplicaEvent.OperationsInherited _ -> "inherits operations";
             case ReplicaEvent.EventsLost _ -> "forgets what it remembered";
             case ReplicaEvent.ClockCleared _ -> "clears its clock";
             case ReplicaEvent.Purged _ -> "purges " + (row == null ? "" : row.key());

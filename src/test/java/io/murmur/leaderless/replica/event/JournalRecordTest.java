@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.RandomHistory;
 import io.murmur.leaderless.value.StoredObject;
@@ -93,6 +94,15 @@ class JournalRecordTest {
         assertEquals(cleared, read(HexFormat.of().parseHex(golden)));
     }
 
+    @Test
+    void keepsTheBinaryFormatOfInheritedOperations() {
+        var bounds = new OperationBounds(0x99, List.of(new OperationId(1, 2)));
+        List<ReplicaEvent> inherited = List.of(new ReplicaEvent.OperationsInherited(3, bounds));
+        String golden = "010001" + "0d03" + "0000000000000099" + "01" + "0000000000000001" + "0000000000000002";
+        assertEquals(golden, HexFormat.of().formatHex(JournalRecord.encode(recorded(inherited))));
+        assertEquals(inherited, read(HexFormat.of().parseHex(golden)));
+    }
+
     private static List<ReplicaEvent> randomBatch(Random random) {
         RandomVersions versions = new RandomVersions(random);
         List<ReplicaEvent> batch = new ArrayList<>();
@@ -175,7 +185,7 @@ class JournalRecordTest {
     void namesTheErrorInMalformedBytes() {
         String actor = "01" + "00000000000000a100000000000000a2";
         assertRefused("format 2", "020000");
-        assertRefused("kind 13", "01" + "00" + "01" + "0d00");
+        assertRefused("kind 14", "01" + "00" + "01" + "0e00");
         assertRefused("no table of actors", "01" + "00" + "01" + "02000001" + "01");
         assertRefused("a count is 1, at most 0", "01" + actor + "01" + "02" + "00" + "01" + "01" + "01");
         assertRefused("from 3 to 2", "01" + actor + "01" + "02" + "00" + "00" + "03" + "02");

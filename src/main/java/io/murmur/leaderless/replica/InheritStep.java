@@ -1,0 +1,83 @@
+package io.murmur.leaderless.replica;
+
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.replica.event.Recorded;
+import io.murmur.leaderless.replica.event.ReplicaEvent;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.OperationBounds;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.dialogue.Quorums;
+import java.util.List;
+
+/// Decides what a replica that takes the place of another one knows about earlier operations. It must not deny an
+/// operation that its predecessor has executed.
+final class InheritStep {
+
+    private final BatchDraft draft;
+    private final NamespaceSource namespaces;
+    private final Safeguards safeguards;
+    private final LaneCommand.Handle batch;
+
+    InheritStep(BatchDraft draft, NamespaceSource namespaces, Safeguards safeguards, LaneCommand.Handle batch) {
+        this.draft = draft;
+        this.namespaces = namespaces;
+        this.safeguards = safeguards;
+        this.batch = batch;
+    }
+
+    /// Treats the ids that another replica has seen as possibly forgotten.
+    ///
+    /// If the sources are too few to know every operation, nothing can tell which ids are missing. The best
+    /// estimate is then that all ids up to the present time are.
+    void inherit(Loaded loaded, ReplicaRequest.Inherit request, Now now) {
+        int partition = request.routing().partition();
+        long present = OperationId.firstSequenceAt(now.wallMillis() + 1);
+        if (batch.features().has(Feature.OPERATION_COPIES)) {
+            record(new ReplicaEvent.OperationsInherited(partition, request.bounds()));
+            if (!hasEnoughSources(request)) {
+                record(new ReplicaEvent.OperationsInherited(partition, new OperationBounds(present, List.of())));
+            }
+        } else if (batch.hasRefusal(Refusal.BOOTSTRAPPING) || batch.cluster().isJoining(partition)) {
+            // Older versions can read this event. It empties the window, so a replica that stays does without it.
+            record(new ReplicaEvent.EventsLost(partition, present));
+        }
+        draft.replyStored(loaded, StoredObject.ABSENT);
+    }
+
+    private boolean hasEnoughSources(ReplicaRequest.Inherit request) {
+        ClusterState cluster = batch.cluster();
+        List<NodeId> replicas =
+                cluster.replicasOf(request.routing().partition()).nodes();
+        boolean hasLostIds = batch.hasRefusal(Refusal.BOOTSTRAPPING);
+        long intact = replicas.stream()
+                .filter(node -> node.equals(cluster.self()) ? !hasLostIds : !cluster.isLost(node))
+                .count();
+        int quorum = Math.min(replicas.size(), namespaces.current().quorumMin());
+        return Math.min(request.sources(), intact) >= Quorums.intersecting(replicas.size(), quorum);
+    }
+
+    /// Records that this replica has copied the data of the other replicas. The ids in its window may stem from a time
+    /// when it held other data, so they no longer prove that an operation has taken effect.
+    void join(Loaded loaded, Now now) {
+        int partition = loaded.request().routing().partition();
+        long forgottenUpTo =
+                safeguards.has(Safeguard.COPY_OPERATIONS) ? 0 : OperationId.firstSequenceAt(now.ownMillis() + 1);
+        record(
+                safeguards.has(Safeguard.FORGET_BEFORE_JOINING)
+                        ? new ReplicaEvent.EventsLost(partition, forgottenUpTo)
+                        : new ReplicaEvent.Voted(partition));
+        draft.replyStored(loaded, StoredObject.ABSENT);
+    }
+
+    private void record(ReplicaEvent event) {
+        draft.record(new Recorded(event, null, true));
+    }
+}

@@ -1,0 +1,134 @@
+package io.murmur.leaderless.antientropy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.antientropy.pieces.PieceLimits;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/// Tests the repair of objects that do not fit into a message, on a network that drops larger messages.
+class PieceRepairTest {
+
+    private static final NodeId A = new NodeId(1);
+    private static final NodeId B = new NodeId(2);
+    private static final ActorId AT_A = new ActorId(new NodeId(3), 1);
+    private static final ActorId AT_B = new ActorId(new NodeId(4), 1);
+    private static final Key LARGE = Key.of("large");
+    private static final Key SMALL = Key.of("small");
+    private static final int REPLY_BYTES = 200_000;
+    private static final Value OVERSIZED = Value.of("0123456".repeat(40_000));
+    private static final long MILLIS = 30_000;
+
+    private final ModelNode a = new ModelNode(A, B, new Partitions(1), ExchangeSettings.DEFAULT);
+    private final ModelNode b = new ModelNode(B, A, new Partitions(1), ExchangeSettings.DEFAULT);
+    private final TwoNodeExchange network = new TwoNodeExchange(a, b);
+
+    private void start(long memoryBytes, CommonFeatures features) {
+        List.of(a, b).forEach(node -> node.repairInPieces(new PieceLimits(REPLY_BYTES, memoryBytes), features));
+        network.loses(PieceRepairTest::isTooLarge);
+    }
+
+    private static boolean isTooLarge(Message message) {
+        return (message instanceof SyncReply.MissingSent page && page.objectBytes() > REPLY_BYTES)
+                || (message instanceof SyncReply.ObjectsSent sent
+                        && sent.objects().stream()
+                                .anyMatch(keyed -> keyed.object().valueBytes() > REPLY_BYTES))
+                || (message instanceof SyncReply.InPieces part && part.piece().length() > REPLY_BYTES);
+    }
+
+    private static StoredObject held(ModelNode node, Key key) {
+        return Objects.requireNonNull(node.object(0, key));
+    }
+
+    private boolean agreeOn(Key key) {
+        return network.runUntil(() -> held(a, key).equals(held(b, key)), MILLIS);
+    }
+
+    @Test
+    void keepsBothValuesOfAMergeThatOutgrowsAMessage() {
+        start(10 * REPLY_BYTES, CommonFeatures.ALL);
+        Value first = Value.of("a".repeat(150_000));
+        Value second = Value.of("b".repeat(150_000));
+        a.write(AT_A, 1, LARGE, first);
+        b.write(AT_B, 1, LARGE, second);
+        assertTrue(agreeOn(LARGE));
+        assertEquals(
+                List.of(first, second),
+                held(b, LARGE).siblings().stream()
+                        .map(sibling -> sibling.value())
+                        .toList());
+    }
+
+    @Test
+    void fetchesSeveralLargeObjects() {
+        start(10 * REPLY_BYTES, CommonFeatures.ALL);
+        a.write(AT_A, 1, LARGE, OVERSIZED);
+        a.write(AT_A, 2, Key.of("other"), OVERSIZED);
+        assertTrue(agreeOn(LARGE) && agreeOn(Key.of("other")));
+        assertEquals(OVERSIZED, held(b, LARGE).siblings().getFirst().value());
+    }
+
+    @Test
+    void sendsNoPiecesDuringAnUpgrade() {
+        start(10 * REPLY_BYTES, _ -> false);
+        a.write(AT_A, 1, LARGE, OVERSIZED);
+        assertFalse(agreeOn(LARGE));
+    }
+
+    @Test
+    void doesNotMixThePiecesOfTwoVersions() {
+        start(10 * REPLY_BYTES, CommonFeatures.ALL);
+        Value newer = Value.of("6543210".repeat(40_000));
+        a.write(AT_A, 1, LARGE, OVERSIZED);
+        var hasChanged = new AtomicBoolean();
+        network.loses(message -> {
+            if (message instanceof SyncRequest.SendPiece piece && piece.offset() > 0 && !hasChanged.getAndSet(true)) {
+                a.write(AT_A, 2, LARGE, newer);
+            }
+            return isTooLarge(message);
+        });
+        assertTrue(network.runUntil(() -> held(b, LARGE).isKnown(), MILLIS));
+        assertEquals(newer, held(b, LARGE).siblings().getFirst().value());
+    }
+
+    @Test
+    void beginsAgainWhenThePeerStopsSendingPieces() {
+        start(10 * REPLY_BYTES, CommonFeatures.ALL);
+        a.write(AT_A, 1, LARGE, OVERSIZED);
+        network.loses(message -> message instanceof SyncRequest.SendPiece piece && piece.offset() > 0);
+        assertFalse(agreeOn(LARGE));
+        network.loses(PieceRepairTest::isTooLarge);
+        assertTrue(agreeOn(LARGE));
+    }
+
+    @Test
+    void namesAKeyThatIsTooLargeToMergeAndRepairsTheOthers() {
+        start(2 * REPLY_BYTES, CommonFeatures.ALL);
+        a.write(AT_A, 1, LARGE, OVERSIZED);
+        a.write(AT_A, 2, SMALL, Value.of("v"));
+        assertTrue(agreeOn(SMALL));
+        assertFalse(agreeOn(LARGE));
+        assertEquals(Set.of(LARGE), b.oversizedKeys());
+        assertFalse(Objects.requireNonNull(b.lane().replica(0)).clock().covers(new Dot(AT_A, 1)));
+        assertFalse(b.notices().stream().anyMatch(ExchangeNotice.CaughtUp.class::isInstance));
+
+        a.write(AT_A, 3, LARGE, Value.of("shrunk"));
+        assertTrue(agreeOn(LARGE));
+    }
+}
