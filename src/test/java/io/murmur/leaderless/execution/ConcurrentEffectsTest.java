@@ -38,6 +38,10 @@ class ConcurrentEffectsTest {
         INCRBYFLOAT k 0.5   | INCRBYFLOAT k 0.25         | SET k 10                | GET k      | 10.25
         INCRBYFLOAT k 0.5   | INCRBYFLOAT k 0.25         | DEL k                   | GET k      | 0.25
         DEL k               | SET k 1.5                  | INCRBY k 5              | INCRBYFLOAT k 1;GET k | 2.5
+        DEL k               | SET k 1.5                  | INCRBY k 5              | GET k      | 1.5
+        HSET k f 1          | HSET k f 1.5               | HINCRBY k f 5           | HGET k f   | 1.5
+        HSET k f 1          | HINCRBY k f 5              | HSET k f 1.5            | HINCRBYFLOAT k f 1;HGET k f | 2.5
+        HSET k f 1          | HSET k f 1.5               | HINCRBY k f 5           | HINCRBYFLOAT k f .5;HINCRBY k f 1 | 3
         DEL k               | SET k 0 NX;INCR k          | SET k 0 NX;INCR k       | GET k      | 2
         HINCRBYFLOAT k f .5 | HINCRBYFLOAT k f 0.25      | HSET k f 10             | HGET k f   | 10.25
         HSET k f 1          | HINCRBYFLOAT k f 0.1       | HINCRBYFLOAT k f 0.1    | HGET k f   | 1.2
@@ -105,6 +109,26 @@ class ConcurrentEffectsTest {
         behind.mergeFrom(ahead);
         behind.run(START, "RPUSH k c", "LPUSH k d");
         return textOf(behind.run(START, "LRANGE k 0 -1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SET k 1.5, INCRBY k 5, INCRBYFLOAT k 1, GET k",
+        "HSET k f 1.5, HINCRBY k f 5, HINCRBYFLOAT k f 1, HGET k f"
+    })
+    void concurrentFractionalIncrementsCountBesideHiddenWholeOnes(
+            String set, String whole, String fraction, String read) {
+        MemoryReplica left = new MemoryReplica(1, Safeguards.ALL);
+        MemoryReplica right = new MemoryReplica(2, Safeguards.ALL);
+        left.run(START, set);
+        right.run(START, whole);
+        left.mergeFrom(right);
+        right.mergeFrom(left);
+        left.run(START + 1, fraction);
+        right.run(START + 1, fraction);
+        left.mergeFrom(right);
+
+        assertEquals("3.5", textOf(left.run(START + 2, read)));
     }
 
     @Test

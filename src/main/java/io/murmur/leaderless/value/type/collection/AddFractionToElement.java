@@ -1,6 +1,7 @@
 package io.murmur.leaderless.value.type.collection;
 
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Decimals;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
@@ -44,6 +45,12 @@ public record AddFractionToElement(KeyType type, Value name, BigDecimal result)
         return new CollectionStep(this, current, terms).applyTo(events);
     }
 
+    /// Returns whether the change supersedes all counts of the field, because its value hides them. They would show
+    /// beside a fractional count.
+    boolean endsCountsIn(StoredObject current, long wallMillis) {
+        return CollectionView.valueHidingCounts(current, element(), wallMillis) != null;
+    }
+
     /// Returns true only for the previous running total of the same writer.
     @Override
     public boolean replaces(Sibling sibling, Terms terms) {
@@ -53,9 +60,13 @@ public record AddFractionToElement(KeyType type, Value name, BigDecimal result)
     @Override
     public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
         long wallMillis = terms.wallMillis();
+        Sibling hiding = CollectionView.valueHidingCounts(current, element(), wallMillis);
         BigDecimal previous = Objects.requireNonNullElse(
-                CollectionView.exactNumberOf(List.of(current), element(), wallMillis), BigDecimal.ZERO);
-        RunningTotal count = ElementSum.continuedTotalOf(current, element(), terms);
+                hiding != null
+                        ? Decimals.parse(hiding.value())
+                        : CollectionView.exactNumberOf(List.of(current), element(), wallMillis),
+                BigDecimal.ZERO);
+        RunningTotal count = hiding != null ? null : ElementSum.continuedTotalOf(current, element(), terms);
         Amount total =
                 Amount.afterIncrement(count, 0, events.first(), wallMillis).plusFraction(result.subtract(previous));
         return List.of(CollectionStep.newCount(element(), total, current, events, terms));

@@ -39,7 +39,9 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
 
     /// Returns whether the change supersedes this value of one of its elements.
     private boolean replaces(Sibling value) {
-        if (change instanceof AddToElement || change instanceof AddFractionToElement) {
+        if (change instanceof AddFractionToElement fraction && fraction.endsCountsIn(current, terms.wallMillis())) {
+            return value.elementTotal() != null && isAlive(value);
+        } else if (change instanceof AddToElement || change instanceof AddFractionToElement) {
             return value.isWrittenBy(terms.self())
                     && value.elementTotal() != null
                     && value.elementTotal()

@@ -88,6 +88,13 @@ public final class CollectionView {
         return sums.exactNumber(collect(objects, target, wallMillis, sums));
     }
 
+    /// Returns the value of a field if it hides whole increments, and otherwise null.
+    static @Nullable Sibling valueHidingCounts(StoredObject object, Element target, long wallMillis) {
+        ElementSum sums = new ElementSum(target);
+        Sibling base = collect(List.of(object), target, wallMillis, sums);
+        return sums.isHiddenBy(base) ? base : null;
+    }
+
     /// Adds the increments of an element to `sums`, and returns its winning value.
     private static @Nullable Sibling collect(
             List<StoredObject> objects, Element target, long wallMillis, ElementSum sums) {

@@ -97,6 +97,11 @@ public final class ElementSum {
         return number == null ? null : increments.addedTo(number);
     }
 
+    /// Returns whether readers leave out the increments of a field, see [Increments#areHiddenBy].
+    boolean isHiddenBy(@Nullable Sibling base) {
+        return element.type() == KeyType.HASH && !isEmpty() && base != null && increments.areHiddenBy(base.value());
+    }
+
     /// Encodes a score as a big-endian IEEE 754 double.
     public static Value scoreOf(double score) {
         // Adding 0.0 turns -0.0 into 0.0.

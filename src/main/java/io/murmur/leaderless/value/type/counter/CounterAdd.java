@@ -12,6 +12,7 @@ import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.value.change.TypeChange;
 import io.murmur.leaderless.version.Dot;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -50,22 +51,29 @@ public record CounterAdd(long amount) implements TypeChange {
 
     @Override
     public StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
-        return add(current, events, terms, total -> total.plus(amount, Expiry.NEVER));
+        return add(current, _ -> false, events, terms, total -> total.plus(amount, Expiry.NEVER));
     }
 
     /// Replaces the writer's latest sum with one that includes the increment. Begins a new sum if the writer has
     /// none, or if its latest sum may have expired.
-    static StoredObject add(StoredObject current, NewEvents events, Terms terms, UnaryOperator<Amount> increment) {
+    ///
+    /// @param ended selects the sums that the increment supersedes instead of continuing them
+    static StoredObject add(
+            StoredObject current,
+            Predicate<Sibling> ended,
+            NewEvents events,
+            Terms terms,
+            UnaryOperator<Amount> increment) {
         Sibling last = null;
         for (Sibling sibling : current.siblings()) {
             last = sibling.keyTotal() != null && sibling.isWrittenBy(terms.self()) ? sibling : last;
         }
-        Dot continued = last != null && terms.mayContinue(last, current) ? last.dot() : null;
+        Dot continued = last != null && !ended.test(last) && terms.mayContinue(last, current) ? last.dot() : null;
         Amount total = Amount.afterIncrement(
                 last == null || continued == null ? null : last.keyTotal(), 0, events.first(), terms.wallMillis());
         var written =
                 new Sibling(events.first(), events.hybridTime(), terms.operation(), null, null, increment.apply(total));
-        return Addition.apply(current, sibling -> sibling.dot().equals(continued), List.of(written), terms);
+        return Addition.apply(current, ended.or(sibling -> sibling.dot().equals(continued)), List.of(written), terms);
     }
 
     /// Returns the number that readers see after the increment.

@@ -31,20 +31,21 @@ public record CounterAddFraction(BigDecimal result) implements Mutation.Recorded
                 : Decimals.parse(visible.getFirst().value());
     }
 
-    /// Returns the number from which the increment is computed. Integer increments are hidden while the plain value
-    /// is not an integer. The result includes them, because they become visible with the first fractional
-    /// increment.
-    private static BigDecimal sumIn(StoredObject current, Terms terms) {
-        BigDecimal visible = Objects.requireNonNull(numberIn(current, terms));
-        Increments increments = CounterView.incrementsOf(current, terms.wallMillis());
-        boolean areHidden = !increments.hasFraction()
-                && CounterView.visibleNumber(current, terms.conflict(), terms.wallMillis()) == null;
-        return areHidden ? increments.addedTo(visible) : visible;
-    }
-
+    /// Whole increments are hidden while the plain value is not an integer, and would show beside a fractional one. So
+    /// this change supersedes them. If it subtracted them instead, two concurrent changes would do that twice.
     @Override
     public StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
+        long wallMillis = terms.wallMillis();
+        BigDecimal amount = result.subtract(Objects.requireNonNull(numberIn(current, terms)));
+        List<Sibling> visible = current.visible(terms.conflict(), wallMillis);
+        boolean areHidden = !visible.isEmpty()
+                && CounterView.incrementsOf(current, wallMillis)
+                        .areHiddenBy(visible.getFirst().value());
         return CounterAdd.add(
-                current, events, terms, total -> total.plusFraction(result.subtract(sumIn(current, terms))));
+                current,
+                sum -> areHidden && sum.keyTotal() != null && current.expiryTimeOf(sum) > wallMillis,
+                events,
+                terms,
+                total -> total.plusFraction(amount));
     }
 }

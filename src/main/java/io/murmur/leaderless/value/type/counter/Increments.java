@@ -40,6 +40,11 @@ public final class Increments {
         return fraction != null;
     }
 
+    /// Returns whether readers leave out these increments, because all are whole and `base` is not an integer.
+    public boolean areHiddenBy(@Nullable Value base) {
+        return fraction == null && base != null && CounterView.parseNumber(base) == null;
+    }
+
     /// Returns the exact sum of `base` and all increments.
     public BigDecimal addedTo(BigDecimal base) {
         return Decimals.add(fraction, base.add(BigDecimal.valueOf(whole)));
