@@ -350,6 +350,7 @@ class ActiveReplicationSimulationTest {
                     HIDE_PARTIAL_WRITES,
                     REMOVAL_NEEDS_HEAD,
                     FETCH_DELETED_SUMS,
+                    END_EMPTY_SPANS,
                     TAKE_ONLY_KNOWN_COUNTS,
                     HOLD_MOVED_SUMS,
                     NEW_COUNT_AFTER_DELETE,

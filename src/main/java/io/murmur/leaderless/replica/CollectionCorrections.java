@@ -12,6 +12,7 @@ import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.rows.Spool;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.ConversionMark;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.OperationId;
@@ -68,6 +69,38 @@ final class CollectionCorrections {
     ///
     /// @param isByCommand whether a command has just removed elements
     boolean correctHead(boolean isByCommand) {
+        boolean isCorrect = correctSizeAndEnd(isByCommand);
+        return endEmptySpans() && isCorrect;
+    }
+
+    /// Removes the spans without values from which readers would derive a wrong expiry time of the key. Returns false
+    /// if that must be tried again.
+    private boolean endEmptySpans() {
+        if (!collection.isReplica() || !context.rules().safeguards().has(Safeguard.END_EMPTY_SPANS)) {
+            return true;
+        }
+        try {
+            for (Sibling span :
+                    HeadMarks.outlastingSpans(collection.head(), context.now().wallMillis())) {
+                StoredObject head = collection.head();
+                if (head.holds(span.dot())
+                        && RowStage.allIn(head).isEmpty()
+                        && ConversionMark.allIn(head).isEmpty()
+                        && !local.hasUndeletedValues(head, span.dot().actor())) {
+                    if (!mayCorrect(head)) {
+                        return false;
+                    }
+                    createEvent(
+                            collection.owner(), (event, terms) -> HeadMarks.endSpansOfWriter(head, span, event, terms));
+                }
+            }
+        } catch (RowStore.Damaged _) {
+            // The restore of the row brings the collection here again.
+        }
+        return true;
+    }
+
+    private boolean correctSizeAndEnd(boolean isByCommand) {
         KeyType type = collection.prepareTree() ? local.type() : null;
         if (type == null || !collection.isReplica()) {
             return true;
@@ -82,15 +115,7 @@ final class CollectionCorrections {
         if (!endsEarlier && !hasWrongSize(head)) {
             return true;
         }
-        RowVersion version = collection.version();
-        // If writes are not synced, a power failure can make counters void although other replicas still hold their
-        // rows.
-        VersionVector arrived = collection.namespace().synced()
-                ? version.complete()
-                : version.complete().intersect(version.newest());
-        boolean isComplete = HeadMarks.areRowsWithin(arrived, head)
-                || !context.rules().safeguards().has(Safeguard.END_ONLY_COMPLETE_COLLECTION);
-        if (!isComplete || local.hiddenCount() > 0 || !mayCreateEvents()) {
+        if (!mayCorrect(head)) {
             return false;
         }
         // The hidden rows of a copy must not keep an empty key in existence.
@@ -109,6 +134,19 @@ final class CollectionCorrections {
                             : HeadMarks.note(head, note, event, terms));
         }
         return true;
+    }
+
+    /// Returns whether this replica has all rows of `head`, and may create an event.
+    private boolean mayCorrect(StoredObject head) {
+        RowVersion version = collection.version();
+        // If writes are not synced, a power failure can make counters void although other replicas still hold their
+        // rows.
+        VersionVector arrived = collection.namespace().synced()
+                ? version.complete()
+                : version.complete().intersect(version.newest());
+        boolean isComplete = HeadMarks.areRowsWithin(arrived, head)
+                || !context.rules().safeguards().has(Safeguard.END_ONLY_COMPLETE_COLLECTION);
+        return isComplete && local.hiddenCount() == 0 && mayCreateEvents();
     }
 
     /// Only the first replica corrects the size, because replicas count expired fields differently.

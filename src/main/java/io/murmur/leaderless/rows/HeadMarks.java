@@ -33,8 +33,8 @@ public final class HeadMarks {
     private HeadMarks() {}
 
     /// Replaces the writer's [RowSpan] after the writer has added to rows. An expired span stays beside the new
-    /// one, because another replica may have renewed it. The expired span then also represents the rows of all
-    /// later spans that have expired.
+    /// one, because another replica may have renewed it. Beyond [Addition#EXPIRED_LIVES_MAX] such spans, the last
+    /// one also represents the rows of all later spans that have expired.
     ///
     /// @param added the new span, whose `since` is the first counter that this write has used for a row
     /// @param expiry the expiry time that the write gives the new elements, or null if they expire with the key
@@ -50,7 +50,7 @@ public final class HeadMarks {
                 : own.size() > 1 && own.getLast().part() instanceof RowSpan later
                         ? later.since()
                         : RowSpan.deletedUpTo(head, terms.self()) + 1;
-        boolean keepsLast = !continues && own.size() == 1 && keepsExpiredRows(terms);
+        boolean keepsLast = !continues && own.size() <= Addition.EXPIRED_LIVES_MAX && keepsExpiredRows(terms);
         // The key has the type of the collection, so its plain values and deletes are hidden. They are removed
         // together, because removing only a delete could make a value visible again.
         boolean hasDelete = head.siblings().stream().anyMatch(Sibling::isDelete);
@@ -135,7 +135,7 @@ public final class HeadMarks {
         return terms.merge().applyElementChange(head, sibling -> sibling.equals(last), List.of(written));
     }
 
-    /// Returns whether a writer may have two spans, which earlier releases would misread.
+    /// Returns whether a writer may have several spans, which earlier releases would misread.
     static boolean keepsExpiredRows(Terms terms) {
         return terms.derivesExpiry() && terms.isEnabled(Safeguard.KEEP_EXPIRED_VALUES);
     }
@@ -183,6 +183,31 @@ public final class HeadMarks {
                 event,
                 terms,
                 keyEnds ? isOfRows.or(endingWithKey(head, type, terms)) : isOfRows);
+    }
+
+    /// Returns the spans that keep the key alive for longer than some of its other values.
+    public static List<Sibling> outlastingSpans(StoredObject head, long wallMillis) {
+        if (!head.hasRows() || !head.holdsExpiredAt(Expiry.NEVER - 1)) {
+            return List.of();
+        }
+        long earliest = head.siblings().stream()
+                .filter(value -> value.isValue() && head.expiryTimeOf(value) > wallMillis)
+                .mapToLong(head::keyExpiryTimeOf)
+                .min()
+                .orElse(Expiry.NEVER);
+        return head.rowSpans().stream()
+                .filter(span -> span.isValue() && head.keyExpiryTimeOf(span) > earliest)
+                .toList();
+    }
+
+    /// Removes the spans of the writer of `span`, which has no values in rows any more.
+    public static StoredObject endSpansOfWriter(StoredObject head, Sibling span, NewEvents event, Terms terms) {
+        KeyType type = Addition.typeOf(span);
+        Predicate<Sibling> isOfWriter = other ->
+                other.part() instanceof RowSpan && other.isWrittenBy(span.dot().actor());
+        return head.rowSpans().stream().allMatch(isOfWriter)
+                ? endRows(head, type, false, event, terms)
+                : write(head, new Element(type, null), event, terms, isOfWriter);
     }
 
     /// Selects the pending deadlines and the hidden values of other types, unless the head has a live element.

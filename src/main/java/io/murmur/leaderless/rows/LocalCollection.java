@@ -514,6 +514,12 @@ public final class LocalCollection {
         return !index.values(ElementRows.deletedIn(head), head.context(), 1).isEmpty();
     }
 
+    /// Like [#hasUndeletedValues(StoredObject)], but only for the values of one writer.
+    public boolean hasUndeletedValues(StoredObject head, ActorId writer) {
+        VersionVector end = VersionVector.EMPTY.raisedTo(writer, head.context().counterOf(writer));
+        return !index.values(ElementRows.deletedIn(head), end, 1).isEmpty();
+    }
+
     /// Returns the last known type if the rows have a value that `head` does not cover, and otherwise null.
     public @Nullable KeyType typeOfValuesBeyond(StoredObject head) {
         return index.values(head.context(), newest, 1).isEmpty()

@@ -53,18 +53,23 @@ record RowFilter(
             expired = expired.merge(Objects.requireNonNull(expiry.appliesTo()));
         }
         List<Writer> writers = new ArrayList<>(head.rowSpans().size());
+        long expiredUpTo = 0;
+        boolean hasLiveSpan = false;
         for (Sibling span : head.rowSpans()) {
             ActorId id = span.dot().actor();
             long hidden = Math.max(RowSpan.deletedUpTo(head, id), expired.counterOf(id));
-            // The writer has an earlier span too. If that has expired, its rows are hidden, but not deleted yet.
-            if (!writers.isEmpty()
-                    && writers.getLast().id.equals(id)
-                    && writers.removeLast().hidden == PartitionClock.LAST_COUNTER
-                    && span.part() instanceof RowSpan later) {
-                hidden = Math.max(hidden, later.since() - 1);
+            // The writer has earlier spans too. The rows of those that have expired before the first live one are
+            // hidden, but not deleted yet.
+            if (!writers.isEmpty() && writers.getLast().id.equals(id) && span.part() instanceof RowSpan later) {
+                writers.removeLast();
+                expiredUpTo = hasLiveSpan ? expiredUpTo : later.since() - 1;
+            } else {
+                expiredUpTo = 0;
+                hasLiveSpan = false;
             }
-            writers.add(
-                    new Writer(id, head.keyExpiryTimeOf(span) <= wallMillis ? PartitionClock.LAST_COUNTER : hidden));
+            boolean isLive = head.keyExpiryTimeOf(span) > wallMillis;
+            hasLiveSpan |= isLive;
+            writers.add(new Writer(id, isLive ? Math.max(hidden, expiredUpTo) : PartitionClock.LAST_COUNTER));
         }
         KeyType type = head.typeAt(rule, wallMillis);
         return new RowFilter(

@@ -135,7 +135,30 @@ public final class Deadlines {
                 applying.add(next);
             }
         }
+        if (applying.size() > 1 && applying.size() < deadlines.size()) {
+            addLateRenewals(value, applying);
+        }
         return latestOf(applying, value, _ -> true);
+    }
+
+    /// Adds the renewals that came too late for the deadlines before their series, but found the value alive because
+    /// of a concurrent series that began later.
+    private void addLateRenewals(Subject value, List<Deadline> applying) {
+        for (Deadline next : deadlines) {
+            long renewedMillis = next.event.sinceMillis();
+            if (next.expiry != null
+                    && !applying.contains(next)
+                    && reaches(next, value)
+                    && !wasReplacedBefore(next, value)
+                    && applying.stream()
+                            .anyMatch(other -> other.sinceMillis > next.sinceMillis
+                                    && other.sinceMillis <= renewedMillis
+                                    && other.atMillis > renewedMillis
+                                    && !next.replaces(other)
+                                    && !isReplacedIn(applying, other))) {
+                applying.add(next);
+            }
+        }
     }
 
     /// Returns whether the deadline applies to the value, provided that the value has not expired before.

@@ -270,6 +270,19 @@ public final class RowLane implements RowStore {
         return pages;
     }
 
+    /// Fetches what this replica lacks at the given time, and does the background work that follows.
+    public void catchUp(long millis, RowLane other, Key key) {
+        wallMillis = millis;
+        other.wallMillis = millis;
+        if (other.object(0, key).isKnown()) {
+            pull(other, key);
+            other.objects.keySet().stream()
+                    .filter(row -> !object(0, row).equals(other.object(0, row)))
+                    .forEach(row -> fetchFrom(other, row));
+            maintain();
+        }
+    }
+
     /// Does all background work that the table names, as after a restart.
     void maintain() {
         for (int step = 0; step < 10_000; step++) {

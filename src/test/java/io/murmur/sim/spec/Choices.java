@@ -1,10 +1,11 @@
 package io.murmur.sim.spec;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Enumerates the results of a function that may decide either way at each [Corner].
 final class Choices {
@@ -18,18 +19,20 @@ final class Choices {
         /// renewal. Earlier renewals are forgotten, so an unseen addition may expire although one was in time.
         SHORTENED_SERIES,
 
-        /// A `SET` removes a pending time that alone has kept an unseen sum alive.
-        REMOVED_PENDING_TIME,
+        /// A `SET` has removed a deadline, or a delete has removed a pending one. For unseen additions, it may count as
+        /// never issued ([ForgottenDeadlines]).
+        REMOVED_TIME,
 
-        /// An `EXPIRE` has seen only increments of a sum that were deleted concurrently. It may count as having seen
-        /// the rest, because readers know only where that can begin at the earliest.
+        /// Likewise for a time that has passed, but is not the last at which the key ended for a later delete or
+        /// `EXPIRE`.
+        EARLIER_PASSED_TIME,
+
+        /// An `EXPIRE` has seen only increments of a sum that a delete or `SET` has removed. It may count as having
+        /// seen the rest, because readers know only where that can begin at the earliest.
         REST_OF_SUM,
 
         /// An addition had expired at the replica of an `EXPIRE`, but a concurrent renewal kept it alive.
         EXPIRED_ONLY_THERE,
-
-        /// A `SET` has seen a time that had passed, or a delete has seen such a time of a `SET`.
-        REMOVED_PASSED_TIME,
 
         /// A removal or a delete finds no data but expired ones, or the last removal leaves such data.
         REMOVED_EXPIRED_DATA,
@@ -40,6 +43,9 @@ final class Choices {
 
         /// The rows of one writer since its last expiry count like one value that was made at its latest addition.
         ROWS_OF_WRITER,
+
+        /// That value also decides the type of the key, even if the element of that addition has been removed.
+        TYPE_OF_ROWS,
 
         /// A renewal that keeps some of these rows keeps them all. Separating them would take work for each row.
         RENEWED_ROWS
@@ -53,16 +59,12 @@ final class Choices {
         this.met = met;
     }
 
-    /// Returns all results, beginning with the one in which no corner deviates from the general rules.
+    /// Returns all results lazily, beginning with the one in which no corner deviates from the general rules.
     ///
     /// @param met receives the corners that were met
-    static <T> List<T> all(Set<Corner> met, Function<Choices, T> function) {
-        var choices = new Choices(met);
-        Set<T> results = new LinkedHashSet<>();
-        do {
-            results.add(function.apply(choices));
-        } while (choices.advance());
-        return List.copyOf(results);
+    static <T> Stream<T> all(Set<Corner> met, Function<Choices, T> function) {
+        return Stream.iterate(new Choices(met), Objects::nonNull, choices -> choices.advance() ? choices : null)
+                .map(function);
     }
 
     /// Returns whether the result deviates from the general rules at this corner.

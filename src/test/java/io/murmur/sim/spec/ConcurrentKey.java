@@ -18,7 +18,7 @@ final class ConcurrentKey {
     private final Set<Choices.Corner> corners = EnumSet.noneOf(Choices.Corner.class);
 
     /// The possible histories. Each has one event for each command.
-    private List<List<Event>> histories = List.of(List.of());
+    private Histories histories = Histories.initial();
 
     private record Result(List<Event> history, String reply) {}
 
@@ -35,19 +35,22 @@ final class ConcurrentKey {
     /// Adds the next command, and checks its reply.
     @Nullable
     Mismatch write(Step step, String reply) {
-        List<Result> results = histories.stream()
-                .flatMap(history -> Choices.all(corners, choices -> execute(history, step, choices)).stream())
-                .toList();
-        histories = results.stream()
+        Histories fitting = histories.then(history -> resultsOf(history, step)
                 .filter(result -> result.reply().equals(reply))
-                .map(Result::history)
-                .distinct()
-                .toList();
-        return histories.isEmpty()
-                ? new Mismatch(
-                        Mismatch.WRONG_REPLY + step.verb(),
-                        anyOf(results.stream().map(Result::reply)))
-                : null;
+                .map(Result::history));
+        if (!fitting.isEmpty()) {
+            histories = fitting;
+            return null;
+        }
+        return new Mismatch(
+                Mismatch.WRONG_REPLY + step.verb(),
+                anyOf(histories.stream()
+                        .flatMap(history -> resultsOf(history, step))
+                        .map(Result::reply)));
+    }
+
+    private Stream<Result> resultsOf(List<Event> history, Step step) {
+        return Choices.all(corners, choices -> execute(history, step, choices));
     }
 
     private Result execute(List<Event> history, Step step, Choices choices) {
@@ -67,9 +70,8 @@ final class ConcurrentKey {
     /// @param seen a bit for the index of each command that its replica has
     @Nullable
     Mismatch read(long seen, long millis, View actual) {
-        List<List<Event>> fitting = histories.stream()
-                .filter(history -> viewsOf(history, seen, millis).contains(actual))
-                .toList();
+        Histories fitting = histories.then(history ->
+                viewsOf(history, seen, millis).anyMatch(actual::equals) ? Stream.of(history) : Stream.empty());
         if (!fitting.isEmpty()) {
             histories = fitting;
             return null;
@@ -81,11 +83,11 @@ final class ConcurrentKey {
     /// Returns the views that a reader may get.
     List<View> viewsAt(long seen, long millis) {
         return histories.stream()
-                .flatMap(history -> viewsOf(history, seen, millis).stream())
+                .flatMap(history -> viewsOf(history, seen, millis))
                 .toList();
     }
 
-    private List<View> viewsOf(List<Event> history, long seen, long millis) {
+    private Stream<View> viewsOf(List<Event> history, long seen, long millis) {
         return Choices.all(
                 corners, choices -> replicaOf(history, seen, millis, choices).view());
     }

@@ -130,11 +130,13 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
 
     /// Adds the hidden data, if they would otherwise be newer than the elements that are left.
     private List<Datum> withUncovered(List<Datum> removed) {
-        List<Datum> left = replica.shown().stream()
-                .filter(datum -> !removed.contains(datum) && !datum.isRows())
+        List<Datum> withRows = replica.shown().stream()
+                .filter(datum -> !removed.contains(datum))
                 .toList();
+        List<Datum> left = withRows.stream().filter(datum -> !datum.isRows()).toList();
         String type = step.verb().type();
-        boolean uncovers = !left.isEmpty() && !Replica.typeOf(left).equals(type);
+        boolean uncovers =
+                !left.isEmpty() && !Replica.typeOf(left, withRows, choices).equals(type);
         return Stream.concat(
                         removed.stream(),
                         left.stream().filter(datum -> uncovers && !datum.type().equals(type)))
@@ -159,6 +161,7 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
                 deadline,
                 replica.shown(),
                 expired,
-                replica.lifetimes().deadlinesOf(replica.shown()));
+                replica.lifetimes().deadlinesOf(replica.shown()),
+                replica.lifetimes().seriesMillisAt(step.millis()));
     }
 }

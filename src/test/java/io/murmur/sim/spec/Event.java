@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param shown the data that had not expired at its replica, including hidden ones
 /// @param expired the other data that its replica had
 /// @param inUse the deadlines that applied to the shown data
+/// @param seriesMillis the start of the earliest series that was pending at its replica, or else its own time
 record Event(
         Step step,
         List<Datum> added,
@@ -18,7 +19,8 @@ record Event(
         @Nullable Deadline deadline,
         List<Datum> shown,
         List<Datum> expired,
-        List<Deadline> inUse) {
+        List<Deadline> inUse,
+        long seriesMillis) {
 
     boolean mayClear(Deadline other) {
         return step.hasSeen(other.step()) && !(clearing == Clearing.UNUSED && inUse.contains(other));
@@ -30,10 +32,10 @@ record Event(
         /// An addition drops the pending deadlines that apply to no data at its replica.
         UNUSED,
 
-        /// A delete drops all pending deadlines, and may drop the passed time of a `SET`.
+        /// A delete drops all pending deadlines.
         DELETE,
 
-        /// A `SET` also may drop any passed time.
+        /// A `SET` may also drop those that have passed ([ForgottenDeadlines]).
         SET
     }
 

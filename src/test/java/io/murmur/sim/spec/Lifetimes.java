@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 /// - The time of a `SET` applies in the same way, but only to increments of the key and to `PFADD`s.
 /// - A deadline replaces those that it has seen. Among concurrent ones that apply to a datum, the latest time wins.
 /// - A `SET` or delete removes the pending deadlines that it has seen. Unseen additions then stay without them.
+/// - Replicas need not remember all deadlines ([ForgottenDeadlines]).
 /// - The time of a field applies only to the values that its replica showed.
 final class Lifetimes {
     private final Choices choices;
@@ -34,6 +35,7 @@ final class Lifetimes {
         this.choices = choices;
         this.events = events;
         this.data = data;
+        List<Event.Deadline> forgotten = ForgottenDeadlines.among(events, data, choices);
         for (Event event : events) {
             long millis = event.step().millis();
             Map<Datum.Unit, Long> before = new LinkedHashMap<>();
@@ -49,7 +51,7 @@ final class Lifetimes {
             Event.Deadline deadline = event.deadline();
             if (deadline != null && deadline.isOfFields()) {
                 applyToFields(event, deadline);
-            } else if (deadline != null) {
+            } else if (deadline != null && !forgotten.contains(deadline)) {
                 replace(current, deadline);
                 // A unit whose passed time this event has removed is alive again, and so gets the new time.
                 ofKey.forEach((unit, deadlines) -> apply(
@@ -87,10 +89,9 @@ final class Lifetimes {
         if (latestOf(others) > renewal.step().millis()) {
             return false;
         }
-        return renewal.isOfSet()
-                ? choices.deviates(Choices.Corner.REMOVED_PENDING_TIME)
-                : others.stream().anyMatch(other -> other.seriesMillis() == renewal.seriesMillis())
-                        && choices.deviates(Choices.Corner.SHORTENED_SERIES);
+        return !renewal.isOfSet()
+                && others.stream().anyMatch(other -> other.seriesMillis() == renewal.seriesMillis())
+                && choices.deviates(Choices.Corner.SHORTENED_SERIES);
     }
 
     private void add(Datum.Unit unit, long millis) {
@@ -107,17 +108,7 @@ final class Lifetimes {
         boolean clearsPending = deadlines.stream()
                 .anyMatch(deadline -> event.mayClear(deadline)
                         && deadline.atMillis() > event.step().millis());
-        deadlines.removeIf(deadline -> clearsPending ? event.mayClear(deadline) : clears(event, deadline));
-    }
-
-    private boolean clears(Event event, Event.Deadline deadline) {
-        if (!event.mayClear(deadline)) {
-            return false;
-        }
-        boolean mayDropPassed = event.clearing() == Event.Clearing.SET
-                || (event.clearing() == Event.Clearing.DELETE && deadline.isOfSet());
-        return deadline.atMillis() > event.step().millis()
-                || (mayDropPassed && choices.deviates(Choices.Corner.REMOVED_PASSED_TIME));
+        deadlines.removeIf(deadline -> clearsPending && event.mayClear(deadline));
     }
 
     /// @param expiresAt the time that the unit had before the event, unless the event has removed it
@@ -129,14 +120,44 @@ final class Lifetimes {
             return false;
         } else if (!isAlive
                 && !deadline.isOfSet()
-                && event.shown().stream().anyMatch(datum -> datum.unit().equals(unit))
+                && hasSeenOnlyRemovedPart(event, unit)
                 && choices.deviates(Choices.Corner.REST_OF_SUM)) {
             return true;
         } else if (!deadline.isOfSet() && has(event.expired(), unit)) {
-            return (isAlive || hasSeenFieldExpire(event, unit)) && choices.deviates(Choices.Corner.EXPIRED_ONLY_THERE);
+            return (isAlive || hasSeenFieldExpire(event, unit) || isKeptBySeries(event, unit, expiresAt))
+                    && choices.deviates(Choices.Corner.EXPIRED_ONLY_THERE);
         }
         return isAlive
-                || (expiresAt > earliestSeriesSince(event) && choices.deviates(Choices.Corner.SERIES_OF_RENEWALS));
+                || (!deadline.isOfSet()
+                        && hasSeenEarlierRows(event, unit)
+                        && choices.deviates(Choices.Corner.RENEWED_ROWS))
+                || (isKeptBySeries(event, unit, expiresAt) && choices.deviates(Choices.Corner.SERIES_OF_RENEWALS));
+    }
+
+    /// Returns whether the unit stands for rows, and continues rows that had expired only at the replica of the event.
+    private boolean hasSeenEarlierRows(Event event, Datum.Unit unit) {
+        return unit.name().equals(Datum.ROWS)
+                && events.stream()
+                        .filter(added -> added.step().equals(unit.origin()))
+                        .flatMap(added -> added.shown().stream())
+                        .anyMatch(earlier -> earlier.isRows()
+                                && earlier.step().replica() == unit.origin().replica()
+                                && event.expired().contains(earlier));
+    }
+
+    private boolean hasSeenOnlyRemovedPart(Event event, Datum.Unit unit) {
+        return event.step().hasSeen(unit.origin()) && !has(event.expired(), unit);
+    }
+
+    /// Returns whether a series that began before the event extends the unit at its end.
+    private boolean isKeptBySeries(Event event, Datum.Unit unit, long expiresAt) {
+        return expiresAt > earliestSeriesSince(event)
+                || events.stream()
+                        .filter(later -> later.step().index() > event.step().index() && has(later.shown(), unit))
+                        .map(Event::deadline)
+                        .anyMatch(deadline -> deadline != null
+                                && !deadline.isOfFields()
+                                && deadline.seriesMillis() < event.step().millis());
     }
 
     /// A series that extends a unit keeps it alive for the deadlines between its renewals too.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a replica with some events has at one time, and what it shows. This is the table of concurrent commands in
@@ -38,7 +39,7 @@ final class Replica {
             }
         }
         List<Datum> values = shown.stream().filter(datum -> !datum.isRows()).toList();
-        view = values.isEmpty() ? View.ABSENT : viewOf(values, typeOf(values), expiresAt);
+        view = values.isEmpty() ? View.ABSENT : viewOf(values, typeOf(values, shown, choices), expiresAt);
     }
 
     /// Returns all data that nothing has removed, including expired ones.
@@ -71,11 +72,17 @@ final class Replica {
         return differs && choices.deviates(Choices.Corner.ROWS_OF_WRITER) ? ofRows : own;
     }
 
-    /// Returns the latest time of those rows of the same writer that were still shown when it added `rows`.
+    /// Returns the latest time of the earlier rows of the same writer. Those that had expired when it added `rows`
+    /// count only if it has added more rows after `rows` had expired too.
     private long latestTimeOfEarlier(Datum rows, List<Event> events) {
+        boolean isBetweenOthers = events.stream()
+                .anyMatch(event -> event.step().replica() == rows.step().replica()
+                        && event.expired().contains(rows)
+                        && event.added().stream().anyMatch(Datum::isRows));
         return events.stream()
                 .filter(event -> event.added().contains(rows))
-                .flatMap(event -> event.shown().stream())
+                .flatMap(event -> Stream.concat(
+                        event.shown().stream(), isBetweenOthers ? event.expired().stream() : Stream.empty()))
                 .filter(earlier -> earlier.isRows()
                         && earlier.step().replica() == rows.step().replica()
                         && data.contains(earlier))
@@ -95,10 +102,20 @@ final class Replica {
                 .orElse(null);
     }
 
-    /// Increments of a `SET` value do not make it newer, because stored keys must keep the type of earlier releases.
+    /// Returns the type of the key.
     ///
     /// @param values data that have not expired, in the order of time
-    static String typeOf(List<Datum> values) {
+    /// @param withRows the same with the data that stand for rows
+    static String typeOf(List<Datum> values, List<Datum> withRows, Choices choices) {
+        String type = typeOf(values);
+        String ofRows = typeOf(withRows.stream()
+                .filter(datum -> values.stream().map(Datum::type).anyMatch(datum.type()::equals))
+                .toList());
+        return !ofRows.equals(type) && choices.deviates(Choices.Corner.TYPE_OF_ROWS) ? ofRows : type;
+    }
+
+    /// Increments of a `SET` value do not make it newer, because stored keys must keep the type of earlier releases.
+    private static String typeOf(List<Datum> values) {
         List<Datum> others = values.stream()
                 .filter(datum -> datum.step().verb() != Verb.INCRBY)
                 .toList();

@@ -78,6 +78,13 @@ class SpecificationSimulationTest {
                 List.of("moves", "lookups"));
     }
 
+    /// In this seed, a link fails while the deleted sums of one group arrive. `DeletedSumsTest` has the history.
+    @Test
+    void readsAreWholeAgainWhenAllDeletedSumsHaveArrived() {
+        Findings findings = WholeWriteRun.run(900_102, Safeguards.ALL);
+        assertEquals(List.of(), findings.kinds(), findings::report);
+    }
+
     @Test
     void findsPartsOfWritesIfLookupsDoNotWaitForThem() {
         var off = Safeguards.without(Safeguard.LOOK_UP_WHOLE_WRITES);

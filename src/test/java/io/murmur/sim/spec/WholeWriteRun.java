@@ -1,9 +1,11 @@
 package io.murmur.sim.spec;
 
 import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.sim.ScriptedCluster;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,6 +22,9 @@ import java.util.stream.Stream;
 ///
 /// Each write changes all fields of one group alike, so these are equal in every read. A replica misses some writes.
 /// It then catches up in small pages, while the links fail again and the client reads and writes at any node.
+///
+/// There is one exception until the heal. Removing the last field deletes the key. If a replica has continued a count
+/// concurrently, readers leave out that count while they lack the sum that was deleted.
 final class WholeWriteRun {
     private static final Key KEY = Key.of("groups");
     private static final int ROUNDS = 5;
@@ -32,6 +38,7 @@ final class WholeWriteRun {
     private final List<String> lines = new ArrayList<>();
     private int writes;
     private int isolated = -1;
+    private boolean isHealed;
 
     private WholeWriteRun(long seed, Safeguards safeguards) {
         var world = new World(seed);
@@ -65,6 +72,7 @@ final class WholeWriteRun {
         }
         cluster.split(_ -> 0);
         cluster.endFaults();
+        isHealed = true;
         if (!cluster.converge(_ -> true) || !cluster.replicasOf(KEY).stream().allMatch(this::readSoon)) {
             findings.violate("the key is not available after the heal", lines);
         }
@@ -150,7 +158,9 @@ final class WholeWriteRun {
                 .mapToObj(group -> Request.of(Stream.concat(Stream.of("HMGET", "groups"), fieldsOf(group))
                         .toArray(String[]::new)))
                 .toList();
+        List<Set<String>> lacking = new ArrayList<>(fieldsLackingSums());
         Connection.Answer answer = client.transact(node, KEY, reads);
+        lacking.addAll(fieldsLackingSums());
         lines.add("n" + node + " reads " + answer);
         List<Reply> groups = answer.replies();
         ScriptedCluster.Shape shape = cluster.shape();
@@ -159,13 +169,45 @@ final class WholeWriteRun {
         } else if (!shape.moves() && !shape.isLossy() && (shape.isPassive() || node != isolated)) {
             findings.count(shape.isPassive() ? "wholeWrites.refusedInPassive" : "wholeWrites.refusedWithQuorum");
         }
-        if (groups != null
-                && groups.stream()
-                        .anyMatch(group -> !(group instanceof Reply.Array(var values))
-                                || Set.copyOf(values).size() > 1)) {
-            findings.violate("a read shows a part of a write", lines);
+        for (int group = 0; groups != null && group < GROUPS; group++) {
+            Reply reply = groups.get(group);
+            List<String> fields = fieldsOf(group).toList();
+            if (isWhole(reply, fields, Set.of())) {
+                continue;
+            }
+            if (!isHealed && lacking.stream().anyMatch(ofReplica -> isWhole(reply, fields, ofReplica))) {
+                findings.count("wholeWrites.lackingSums");
+            } else {
+                findings.violate("a read shows a part of a write", lines);
+            }
         }
         return groups != null;
+    }
+
+    /// Returns whether the fields that lack a deleted sum are equal, and all others are too.
+    private static boolean isWhole(Reply reply, List<String> fields, Set<String> lacking) {
+        return reply instanceof Reply.Array(var values)
+                && IntStream.range(0, FIELDS)
+                        .boxed()
+                        .collect(Collectors.partitioningBy(
+                                i -> lacking.contains(fields.get(i)),
+                                Collectors.mapping(values::get, Collectors.toSet())))
+                        .values()
+                        .stream()
+                        .allMatch(distinct -> distinct.size() <= 1);
+    }
+
+    /// Returns, for each node, the fields with a count whose deleted sum it lacks.
+    private List<Set<String>> fieldsLackingSums() {
+        return IntStream.range(0, cluster.size())
+                .mapToObj(node -> IntStream.range(0, GROUPS)
+                        .boxed()
+                        .flatMap(WholeWriteRun::fieldsOf)
+                        .filter(field -> ElementRows.lacksDeletedSum(
+                                cluster.storedAt(node, KEY),
+                                cluster.storedAt(node, ElementRows.keyOf(KEY, Value.of(field)))))
+                        .collect(Collectors.toSet()))
+                .toList();
     }
 
     private static Stream<String> fieldsOf(int group) {
