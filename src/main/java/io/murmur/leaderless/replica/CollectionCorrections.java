@@ -126,7 +126,9 @@ final class CollectionCorrections {
         } else {
             var note = new RowNote(
                     type, local.bytes(), endsAt, endsAt == Expiry.NEVER ? VersionVector.EMPTY : head.context());
-            boolean endsKey = isByCommand && local.count() == 0;
+            // The tree still counts the fields that have expired.
+            boolean endsKey = isByCommand
+                    && (local.count() == 0 || endsAt <= context.now().wallMillis());
             createEvent(
                     collection.owner(),
                     (event, terms) -> endsKey

@@ -52,6 +52,18 @@ class SpecificationSimulationTest {
     }
 
     @Test
+    void droppingExpiredValuesKeepsTheTimeOfASum() {
+        Findings findings = PartitionRun.run(1_002_121_181, Safeguards.ALL);
+        assertEquals(List.of(), findings.kinds(), findings::report);
+    }
+
+    @Test
+    void largeHashEndsWithItsLastLiveField() {
+        Findings findings = PartitionRun.run(2_120_040, Safeguards.ALL);
+        assertEquals(List.of(), findings.kinds(), findings::report);
+    }
+
+    @Test
     void overlappingCommandsConserveCountsAndShowTrueTimes() {
         check(
                 Seeds.of(15, FULL_SEEDS),

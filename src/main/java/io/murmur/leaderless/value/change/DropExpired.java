@@ -80,10 +80,17 @@ public record DropExpired(long upToMillis) implements Mutation.Recorded {
         // A deadline that has passed may still be needed. It may have kept a value alive until a concurrent
         // deadline was issued. It may also hide the rows of a writer that has added more rows without knowing of
         // the deadline.
-        boolean needsDeadlines = keepsRows
-                || after.siblings().stream()
-                        .anyMatch(value ->
-                                value.isValue() && after.keyExpiryTimeOf(value) != current.keyExpiryTimeOf(value));
-        return needsDeadlines ? Addition.supersede(current, values, marker, terms) : after;
+        if (keepsRows || changesTimes(current, after)) {
+            after = Addition.supersede(current, values, marker, terms);
+        }
+        // The time of a plain value is a deadline too, even if that value has expired or lost.
+        return changesTimes(current, after)
+                ? Addition.supersede(current, values.and(value -> !value.isPlainValue()), marker, terms)
+                : after;
+    }
+
+    private static boolean changesTimes(StoredObject before, StoredObject after) {
+        return after.siblings().stream()
+                .anyMatch(value -> value.isValue() && after.keyExpiryTimeOf(value) != before.keyExpiryTimeOf(value));
     }
 }
