@@ -80,23 +80,25 @@ final class CollectionCorrections {
             return true;
         }
         try {
-            for (Sibling span :
-                    HeadMarks.outlastingSpans(collection.head(), context.now().wallMillis())) {
-                StoredObject head = collection.head();
-                if (head.holds(span.dot())
-                        && RowStage.allIn(head).isEmpty()
-                        && ConversionMark.allIn(head).isEmpty()
-                        && !local.hasUndeletedValues(head, span.dot().actor())) {
-                    if (!mayCorrect(head)) {
-                        return false;
-                    }
-                    createEvent(
-                            collection.owner(), (event, terms) -> HeadMarks.endSpansOfWriter(head, span, event, terms));
-                }
-            }
+            return HeadMarks.outlastingSpans(collection.head(), context.now().wallMillis()).stream()
+                    .allMatch(this::endIfEmpty);
         } catch (RowStore.Damaged _) {
             // The restore of the row brings the collection here again.
+            return true;
         }
+    }
+
+    private boolean endIfEmpty(Sibling span) {
+        StoredObject head = collection.head();
+        if (!head.holds(span.dot())
+                || !RowStage.allIn(head).isEmpty()
+                || !ConversionMark.allIn(head).isEmpty()
+                || local.hasUndeletedValues(head, span.dot().actor())) {
+            return true;
+        } else if (!mayCorrect(head)) {
+            return false;
+        }
+        createEvent(collection.owner(), (event, terms) -> HeadMarks.endSpansOfWriter(head, span, event, terms));
         return true;
     }
 

@@ -85,14 +85,14 @@ final class WrittenHistory {
     /// The second round spreads the corrections that the first has caused.
     private void exchange(long millis, List<Integer> nodes) {
         for (int round = 0; round < 2; round++) {
-            for (int to : nodes) {
-                for (int from : nodes) {
-                    if (from != to) {
-                        lanes.get(to).catchUp(millis, lanes.get(from), Key.of(KEY));
-                        seen[to] |= seen[from];
-                    }
-                }
-            }
+            nodes.forEach(to -> nodes.forEach(from -> catchUp(millis, to, from)));
+        }
+    }
+
+    private void catchUp(long millis, int to, int from) {
+        if (from != to) {
+            lanes.get(to).catchUp(millis, lanes.get(from), Key.of(KEY));
+            seen[to] |= seen[from];
         }
     }
 }
