@@ -124,13 +124,22 @@ public final class Deadlines {
     }
 
     private long expiryTimeOf(Subject value) {
+        if (deadlines.size() == 1) {
+            Deadline only = deadlines.getFirst();
+            return applies(only, value, List.of()) ? only.atMillis : value.ownMillis;
+        }
+        return latestOf(applyingTo(value), value, _ -> true);
+    }
+
+    private boolean applies(Deadline deadline, Subject value, List<Deadline> earlier) {
+        return reaches(deadline, value) && !wasReplacedBefore(deadline, value) && isInTime(deadline, value, earlier);
+    }
+
+    private List<Deadline> applyingTo(Subject value) {
         List<Deadline> applying = List.of();
         for (int i = 0; i < deadlines.size(); i++) {
             Deadline next = deadlines.get(i);
-            if (reaches(next, value) && !wasReplacedBefore(next, value) && isInTime(next, value, applying)) {
-                if (deadlines.size() == 1) {
-                    return next.atMillis;
-                }
+            if (applies(next, value, applying)) {
                 applying = applying.isEmpty() ? new ArrayList<>(deadlines.size()) : applying;
                 applying.add(next);
             }
@@ -138,7 +147,7 @@ public final class Deadlines {
         if (applying.size() > 1 && applying.size() < deadlines.size()) {
             addLateRenewals(value, applying);
         }
-        return latestOf(applying, value, _ -> true);
+        return applying;
     }
 
     /// Adds the renewals that came too late for the deadlines before their series, but found the value alive because
@@ -269,6 +278,11 @@ public final class Deadlines {
     /// Returns whether an expiry event reaches a value, provided that the value has not expired before.
     public boolean reaches(Sibling event, Sibling value) {
         return reaches(deadlineOf(event), subjectOf(value));
+    }
+
+    /// Returns whether an expiry event reaches a value, and was issued in time for it.
+    public boolean applies(Sibling event, Sibling value) {
+        return applyingTo(subjectOf(value)).contains(deadlineOf(event));
     }
 
     /// Returns the expiry events that have neither passed nor been replaced.

@@ -63,6 +63,17 @@ class WrittenHistoriesTest {
     }
 
     @Test
+    void additionDoesNotGetARenewalThatCameTooLateForAllOthers() {
+        assertReads("set {b=, c=} until 8000", NO_ROWS, """
+            10 n2 SADD b; 20 exchange 0 1 2
+            30 n1 PEXPIREAT 100; 40 n0 SADD b
+            110 n2 PEXPIREAT 9000; 130 n0 PEXPIREAT 8000
+            140 exchange 0 1 2
+            150 n1 SADD c; 160 n1 read\
+            """);
+    }
+
+    @Test
     void renewalReachesAnAdditionThatALaterSeriesKeepsAlive() {
         assertReads("list 2", NO_ROWS, """
             10 n1 RPUSH 1; 20 n1 PEXPIREAT 9000; 30 exchange 0 1 2

@@ -102,14 +102,14 @@ public final class Addition {
     ///
     /// - the markers of earlier removals;
     /// - plain values that have lost under last-writer-wins, which would show again if the winner were removed;
-    /// - pending deadlines that reach no live value, because they belong to an earlier life of the key;
+    /// - pending deadlines that apply to no live value, because they belong to an earlier life of the key;
     /// - expired values beyond the limits.
     static Predicate<Sibling> obsoleteIn(StoredObject current, Terms terms) {
         Predicate<Sibling> isLost = current.lostToLastWriter(terms.conflict());
         List<Sibling> pending = current.expiries().isEmpty() || !terms.isEnabled(Safeguard.NEW_KEY_DROPS_DEADLINE)
                 ? List.of()
                 : current.deadlines().pending(terms.wallMillis()).stream()
-                        .filter(event -> !reachesLiveValue(event, current, isLost, terms))
+                        .filter(event -> !appliesToLiveValue(event, current, isLost, terms))
                         .toList();
         long keptUpTo = lastKeptExpiryTime(current, terms);
         return sibling -> sibling.isRemoval()
@@ -121,13 +121,13 @@ public final class Addition {
                         && current.expiryTimeOf(sibling) <= terms.wallMillis());
     }
 
-    private static boolean reachesLiveValue(
+    private static boolean appliesToLiveValue(
             Sibling event, StoredObject current, Predicate<Sibling> isLost, Terms terms) {
         for (Sibling value : current.siblings()) {
             if (value.isValue()
                     && !isLost.test(value)
-                    && current.deadlines().reaches(event, value)
-                    && current.expiryTimeOf(value) > terms.wallMillis()) {
+                    && current.expiryTimeOf(value) > terms.wallMillis()
+                    && current.deadlines().applies(event, value)) {
                 return true;
             }
         }
