@@ -8,6 +8,7 @@ import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Turns the rules of one `ACL SETUSER` into grants and revocations of [UserRights]. Without concurrent changes, the
@@ -27,6 +28,8 @@ public final class RightsEditor {
     private long time;
     /// The rules that follow the current one.
     private List<String> laterRules = List.of();
+    /// Whether a `+` rule has lifted a `-` rule of this command.
+    private boolean liftsOwnDenial;
 
     private RightsEditor(UserRights original, long millis, Safeguards safeguards) {
         this.original = original;
@@ -83,6 +86,12 @@ public final class RightsEditor {
         for (int index = 0; index < rules.size(); index++) {
             laterRules = rules.subList(index + 1, rules.size());
             apply(rules.get(index));
+        }
+        if (liftsOwnDenial
+                && rights.hasSameCommandRules(original)
+                && safeguards.has(Safeguard.REPEATED_RIGHT_IS_NO_GRANT)) {
+            // With new times, the `+info` of a repeated `-@dangerous +info` would also lift a concurrent `-info`.
+            rights = rights.with(Kind.ALLOWED, original.get(Kind.ALLOWED)).with(Kind.DENIED, original.get(Kind.DENIED));
         }
         return rights.with(Kind.PASSWORDS, rights.get(Kind.PASSWORDS).folded(REMOVED_PASSWORDS_MAX));
     }
@@ -147,6 +156,7 @@ public final class RightsEditor {
                 lifted = Math.max(lifted, entry.getValue().revokedAt());
             }
         }
+        liftsOwnDenial |= lifted > original.latestTime();
         grant(Kind.ALLOWED, rule.name(), lifted);
     }
 
@@ -170,11 +180,30 @@ public final class RightsEditor {
         // A command that resets a user and then repeats one of its rights has not revoked that right, so it has
         // nothing to lift.
         Entry before = original.get(kind).get(right);
-        boolean isRepeated = before.isGranted() && safeguards.has(Safeguard.REPEATED_RIGHT_IS_NO_GRANT);
+        boolean isRepeated = (kind == Kind.KEYS ? hadKeyRule(right) : before.isGranted())
+                && safeguards.has(Safeguard.REPEATED_RIGHT_IS_NO_GRANT);
         long revokedAt =
                 Math.max(lifted, (isRepeated ? before : rights.get(kind).get(right)).revokedAt());
         time++;
         set(kind, right, new Entry(safeguards.has(Safeguard.REVOCATION_BEATS_GRANT) ? revokedAt : time, time));
+    }
+
+    /// Returns whether the user had the rights of a key rule before this command, in any spelling.
+    private boolean hadKeyRule(String rule) {
+        String modes = original.get(Kind.KEYS).granted().stream()
+                .filter(other -> patternOf(other).equals(patternOf(rule)))
+                .map(RightsEditor::modesOf)
+                .collect(Collectors.joining());
+        return modesOf(rule).chars().allMatch(mode -> modes.indexOf(mode) >= 0);
+    }
+
+    private static String patternOf(String keyRule) {
+        return keyRule.substring(keyRule.indexOf('~') + 1);
+    }
+
+    private static String modesOf(String keyRule) {
+        int end = keyRule.indexOf('~');
+        return end <= 1 ? "RW" : keyRule.substring(1, end).toUpperCase(Locale.ROOT);
     }
 
     private void revoke(Kind kind, String right) {

@@ -51,7 +51,8 @@ public final class UserRights implements UserRecord {
     private record TimedRule(CommandRule rule, long rank, long madeAt) {
 
         boolean overrulesLater(TimedRule other) {
-            return rank > other.rank && madeAt < other.madeAt && rule.conflictsWith(other.rule);
+            // Two nodes whose clocks are behind can give their rules the same time.
+            return rank > other.rank && madeAt <= other.madeAt && rule.conflictsWith(other.rule);
         }
     }
 
@@ -111,6 +112,13 @@ public final class UserRights implements UserRecord {
         get(Kind.CHANNELS).granted().forEach(editor::applyUnlessCovered);
         commandRules().forEach(timed -> editor.apply(timed.rule().toString()));
         return editor.build().text();
+    }
+
+    boolean hasSameCommandRules(UserRights other) {
+        return commandRules().stream()
+                .map(TimedRule::rule)
+                .toList()
+                .equals(other.commandRules().stream().map(TimedRule::rule).toList());
     }
 
     /// Returns the command rules in an order in which the last matching rule wins. That is the order in which they

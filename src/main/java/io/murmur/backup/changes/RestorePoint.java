@@ -66,7 +66,9 @@ public record RestorePoint(
                     .filter(namespace -> namespace.name().equals(name))
                     .forEach(namespace -> namespaces.put(name, namespace));
             state.fencingTokens().forEach((namespace, token) -> tokens.merge(namespace, token, Math::max));
-            source.backup.parts().stream().filter(part -> part.belongsTo(name)).forEach(parts::add);
+            source.backup.parts().stream()
+                    .filter(part -> part.belongsTo(name) || part.namespace().equals(Manifest.repliesName(name)))
+                    .forEach(parts::add);
         });
         ClusterState state = main.state();
         return new Manifest(

@@ -19,7 +19,7 @@ import java.util.List;
 /// thread-safe.
 ///
 /// Replies are read together with the keys or after them. So the backup has the reply of every command whose effect it
-/// has.
+/// has. In `paxos`, it can also have the reply of a command that ran after its key was read.
 final class ReplyReader {
 
     /// The position of the replies in a page of `KV.BACKUP FENCES`.

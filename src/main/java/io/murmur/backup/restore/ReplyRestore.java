@@ -66,9 +66,7 @@ final class ReplyRestore {
                 || !selectedKeys.backup().hasReplies()) {
             return;
         }
-        List<Layout.Namespace> targets = session.sendOptional("KV.BACKUP", "LAYOUT") instanceof Reply.Array layout
-                ? Layout.parse(layout).namespaces()
-                : List.of();
+        List<Layout.Namespace> targets = writableNamespaces();
         for (ClusterState.Namespace source : selectedKeys.namespaces()) {
             String name = cluster.namespaceOf(
                             Key.inDatabase(0, Selection.prefixOf(source.name()).bytes()))
@@ -86,9 +84,19 @@ final class ReplyRestore {
         }
         if (omittedCount > 0) {
             out.println("Warning: replies of KV.ONCE that this cluster cannot take: " + omittedCount + ". Their"
-                    + " namespace has another protocol or more groups, or a node runs an earlier release or has"
-                    + " refused them. A retry of such a command executes again.");
+                    + " namespace has another protocol or more groups, the user lacks +kv.backup, or a node runs an"
+                    + " earlier release. A retry of such a command executes again.");
         }
+    }
+
+    /// Returns no namespaces if the user may not restore replies. Earlier releases did not need that permission.
+    private List<Layout.Namespace> writableNamespaces() throws CommandFailed, InterruptedException {
+        // No group has this number, so a permitted request gets another error.
+        boolean isForbidden = session.sendOptional("KV.BACKUP", "REPLIES", -1, "", "") instanceof Reply.Failure failure
+                && failure.code().equals("NOPERM");
+        return !isForbidden && session.sendOptional("KV.BACKUP", "LAYOUT") instanceof Reply.Array layout
+                ? Layout.parse(layout).namespaces()
+                : List.of();
     }
 
     private void restore(ClusterState.Namespace source, Layout.@Nullable Namespace target)

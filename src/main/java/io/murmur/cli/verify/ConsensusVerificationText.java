@@ -131,10 +131,10 @@ record ConsensusVerificationText(ConsensusVerification result, boolean isPaxos) 
                 isPaxos
                         ? "Replicas of paxos namespaces differ. They repair each other, which can take a minute or"
                                 + " two: verify again. If the same keys still differ, please report it."
-                        : "Replicas that follow a leader differ, and this is not repaired automatically:"
-                                + " please report it. While the other nodes are up: stop the node that is wrong, move"
-                                + " the directory partitions out of its data directory, and start it. It fetches the"
-                                + " rows from the others.";
+                        : "Replicas that follow a leader differ: please report it. Once all nodes run 0.8, a majority"
+                                + " repairs the odd replica within a day. To do it now, while the other nodes are up:"
+                                + " stop the node that is wrong, move the directory partitions out of its data"
+                                + " directory, and start it.";
         };
     }
 }

@@ -177,4 +177,29 @@ final class UserRightsTest {
     private static List<String> passwordsOf(UserRecord record) {
         return User.parse("app", Objects.requireNonNull(record.text())).passwords();
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        on #p %RW~b               | resetkeys
+        on #p %r~b                | resetkeys
+        on #p %R~b %W~b           | resetkeys
+        on #p +@all -@admin +info | -info
+        on #p +@all -@admin +info | -@all
+        """)
+    void repeatedDefinitionLiftsNoRevocation(String definition, String revocation) {
+        UserRecord old = new WholeUser(textAfter(null, definition), 10, NODE);
+        UserRecord revoked = edit(old, revocation, 20);
+
+        UserRecord repeated = edit(old, "reset " + definition, 30);
+
+        assertEquals(old.text(), repeated.text());
+        assertEquals(revoked.text(), revoked.merge(repeated).text());
+    }
+
+    @Test
+    void denialWinsOverAGrantWithTheSameTime() {
+        UserRecord merged = edit(APP, "-del", 1).merge(edit(APP, "+del", 1));
+
+        assertEquals(edit(APP, "-del", 1).text(), merged.text());
+    }
 }

@@ -86,6 +86,29 @@ final class ReplyBackupTest {
         }
     }
 
+    @Test
+    @Full
+    void restoresTheRepliesOfTheBackupOfAMoment() throws Exception {
+        String feed = "murmur.namespaces.default.changes = 1h";
+        try (OperatedNodes source = Targets.start(folder.resolve("source"), feed);
+                TargetSession client = Targets.cluster(source.plainPort(1)).session()) {
+            assertRetriesReturn(1, client, "");
+            run(
+                    BackupCommand.create(Map.of(), false),
+                    "follow",
+                    archive(),
+                    "--once",
+                    "--address",
+                    source.httpAddress(1));
+        }
+        try (OperatedNodes target = Targets.start(folder.resolve("target"));
+                TargetSession client = Targets.cluster(target.plainPort(1)).session()) {
+            restore(target, "--at", "latest");
+
+            assertRetriesReturn(1, client, "");
+        }
+    }
+
     private static long firstGroup(TargetSession client) throws Exception {
         return Layout.parse(client.sendOrThrow(0, "KV.BACKUP", "LAYOUT"))
                 .namespaces()
