@@ -210,11 +210,12 @@ final class NodeMetricsTest {
                         && !name.startsWith("murmur_membership_")
                         && !name.startsWith("murmur_change_")
                         && !name.startsWith("murmur_redis_refusals")
-                        && !name.equals("murmur_lone_founders")
+                        && !name.matches("murmur_(lone_founders|repair_oversized_keys)")
                         && !name.matches(OF_SELF_REPAIR)
                         && !name.matches(OF_TUNING)
                         && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
+        assertEquals(1, seriesOf("murmur_repair_oversized_keys"::equals));
     }
 
     @Test

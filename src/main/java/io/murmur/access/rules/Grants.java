@@ -84,6 +84,10 @@ record Grants(long floor, SortedMap<String, Entry> entries) {
     /// Folds all but the `kept` newest revocations into the floor, where they stay in force without an entry.
     Grants folded(int kept) {
         long raised = revocationBehind(kept);
+        if (raised == floor) {
+            // A revocation below the floor must keep its time, or it would also beat the grant that lifts it.
+            return this;
+        }
         SortedMap<String, Entry> remaining = new TreeMap<>(entries);
         remaining.values().removeIf(entry -> !entry.isGranted() && entry.revokedAt() <= raised);
         return new Grants(raised, remaining);

@@ -315,7 +315,7 @@ final class PaxosSafeguardsTest {
         group.connect(B, C);
 
         Reply fences = Reply.array(Reply.array(text("k"), Reply.number(7)));
-        assertEquals(Reply.array(text("k"), Reply.number(1), fences), group.ask(C, "KV.FENCES"));
+        assertEquals(Reply.array(text("k"), Reply.number(1), fences, Reply.array()), group.ask(C, "KV.FENCES"));
     }
 
     private static void pageArrivesAfterPurge(PlayedGroup group) {
