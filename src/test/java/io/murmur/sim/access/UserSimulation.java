@@ -162,11 +162,15 @@ final class UserSimulation {
 
         private final int place;
         private final NodeId id;
-        private final UserExchange exchange;
+        private final List<NodeId> others;
         /// The time at which this node learns that all nodes support [UserRights].
         private final long upgradeNanos;
 
         private final long clockErrorMillis = CLOCK_ERRORS_MILLIS.get(random.nextInt(CLOCK_ERRORS_MILLIS.size()));
+        private UserExchange exchange;
+        /// The number of changes whose clients wait at this node.
+        private int waitingCount;
+
         private Disk disk = Disk.BLANK;
         /// The tables that this node had before it lost a disk.
         private final List<UserTable> lostTables = new ArrayList<>();
@@ -175,11 +179,15 @@ final class UserSimulation {
             this.place = place;
             this.id = new NodeId(place);
             this.upgradeNanos = upgradeNanos;
-            List<NodeId> others = IntStream.range(0, count)
+            this.others = IntStream.range(0, count)
                     .filter(other -> other != place)
                     .mapToObj(NodeId::new)
                     .toList();
-            this.exchange = new UserExchange(() -> others, this::reaches, world.stream(), safeguards);
+            this.exchange = newExchange();
+        }
+
+        private UserExchange newExchange() {
+            return new UserExchange(() -> others, this::reaches, world.stream(), safeguards);
         }
 
         private boolean reaches(NodeId other) {
@@ -195,12 +203,15 @@ final class UserSimulation {
             world.after(ROUND_NANOS, this::tick);
         }
 
-        /// Replaces the disk with a blank one, or with a copy from now.
+        /// Replaces the disk with a blank one, or with a copy from now. That ends the process and its connections.
         private void loseDiskLater() {
             Disk replacement = random.nextBoolean() ? disk : Disk.BLANK;
             world.after(random.nextLong(LATE_NANOS), () -> {
                 lostTables.add(disk.users());
                 disk = replacement;
+                exchange = newExchange();
+                settled += waitingCount;
+                waitingCount = 0;
             });
         }
 
@@ -242,6 +253,7 @@ final class UserSimulation {
                 violations.add(rules + " made " + text + " into " + disk.textOf(name) + " on " + id);
             }
             changes.add(new Waiting(UserTable.EMPTY.withChange(name, change), world.nanos()));
+            waitingCount++;
             step(new UserInput.Changed(changes.size() - 1, disk.users()));
         }
 
@@ -287,6 +299,7 @@ final class UserSimulation {
                 }
                 case UserNotice.Settled(var change, var isOnMajority) -> {
                     settled++;
+                    waitingCount--;
                     checkMajority(changes.get((int) change), isOnMajority);
                 }
                 case UserNotice.Compared _ -> {}
