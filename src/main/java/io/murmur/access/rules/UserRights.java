@@ -50,6 +50,10 @@ public final class UserRights implements UserRecord {
     /// @param madeAt the time at which the rule was given
     private record TimedRule(CommandRule rule, long rank, long madeAt) {
 
+        boolean overrulesGrant(TimedRule other) {
+            return other.rule.allows() && rank > other.rank && rule.conflictsWith(other.rule);
+        }
+
         boolean overrulesLater(TimedRule other) {
             // Two nodes whose clocks are behind can give their rules the same time.
             return rank > other.rank && madeAt <= other.madeAt && rule.conflictsWith(other.rule);
@@ -137,7 +141,11 @@ public final class UserRights implements UserRecord {
         if (rules.stream().anyMatch(rule -> rules.stream().anyMatch(rule::overrulesLater))) {
             rules.sort(Comparator.comparingLong(TimedRule::rank).thenComparingLong(TimedRule::madeAt));
         } else {
-            rules.removeIf(rule -> !rule.rule().allows() && rule.madeAt() < allowed.floor());
+            // A denial from before the last `-@all` is still needed if that has spared a grant which it overrules.
+            List<TimedRule> all = List.copyOf(rules);
+            rules.removeIf(rule -> !rule.rule().allows()
+                    && rule.madeAt() < allowed.floor()
+                    && all.stream().noneMatch(rule::overrulesGrant));
             rules.sort(Comparator.comparingLong(TimedRule::madeAt));
         }
         return rules;

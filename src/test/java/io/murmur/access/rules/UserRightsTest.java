@@ -202,4 +202,12 @@ final class UserRightsTest {
 
         assertEquals(edit(APP, "-del", 1).text(), merged.text());
     }
+
+    @Test
+    void repeatedDefinitionKeepsTheDenialOfAGrantThatItSpares() {
+        UserRecord denied = edit(APP, "+set; -set", 20);
+        UserRecord repeated = edit(APP, "reset on #old ~a &c +@read +set", 30);
+
+        assertTrue(wordsOf(denied.merge(repeated).text()).contains("-set"));
+    }
 }

@@ -172,8 +172,8 @@ final class UserSimulation {
         private int waitingCount;
 
         private Disk disk = Disk.BLANK;
-        /// The tables that this node had before it lost a disk.
-        private final List<UserTable> lostTables = new ArrayList<>();
+        /// The tables that this node had earlier. A lost disk or a later [WholeUser] can remove a change.
+        private final List<UserTable> earlierTables = new ArrayList<>();
 
         private Node(int place, int count, long upgradeNanos) {
             this.place = place;
@@ -207,7 +207,7 @@ final class UserSimulation {
         private void loseDiskLater() {
             Disk replacement = random.nextBoolean() ? disk : Disk.BLANK;
             world.after(random.nextLong(LATE_NANOS), () -> {
-                lostTables.add(disk.users());
+                earlierTables.add(disk.users());
                 disk = replacement;
                 exchange = newExchange();
                 settled += waitingCount;
@@ -248,6 +248,7 @@ final class UserSimulation {
                     ? historyOf(name)
                             .add(disk.knownOf(name), UserCommand.rightsOf(expected), Set.copyOf(UserCommand.RIGHTS))
                     : historyOf(name).add(disk.knownOf(name), command.granted(), command.revoked());
+            earlierTables.add(disk.users());
             disk = disk.with(disk.users().withChange(name, change), name, known);
             if (!UserCommand.rightsOf(expected).equals(UserCommand.rightsOf(disk.textOf(name)))) {
                 violations.add(rules + " made " + text + " into " + disk.textOf(name) + " on " + id);
@@ -269,7 +270,7 @@ final class UserSimulation {
         }
 
         private boolean hasEverStored(UserTable change) {
-            return disk.users().includes(change) || lostTables.stream().anyMatch(table -> table.includes(change));
+            return disk.users().includes(change) || earlierTables.stream().anyMatch(table -> table.includes(change));
         }
 
         private void checkMajority(Waiting waiting, boolean isOnMajority) {
@@ -295,6 +296,7 @@ final class UserSimulation {
                     if (!learnt.includes(disk.users())) {
                         violations.add(id + " went back from " + disk.users().records() + " to " + learnt.records());
                     }
+                    earlierTables.add(disk.users());
                     disk = new Disk(learnt, disk.known());
                 }
                 case UserNotice.Settled(var change, var isOnMajority) -> {
