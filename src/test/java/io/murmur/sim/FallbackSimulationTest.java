@@ -1,7 +1,10 @@
 package io.murmur.sim;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.murmur.machine.Safeguards;
 import io.murmur.testing.Seeds;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -17,5 +20,15 @@ class FallbackSimulationTest {
     @Test
     void keepsGuaranteesThroughRepeatedOutages() {
         LeaderlessSeeds.check(Seeds.of(5, 60), seed -> Simulation.runWithOutages(seed, Safeguards.ALL), MINIMUMS);
+    }
+
+    /// Without `read-before-write`, a command in this seed sees a write that is then refused.
+    @Test
+    void showsRefusedWriteOnlyWithoutReadBeforeWrite() {
+        for (long mode : new long[] {World.READ_FIRST, 0}) {
+            Simulation.Result result = Simulation.runWithOutages(mode + 1_000_051, Safeguards.ALL);
+            assertEquals(List.of(), result.violations(), result::report);
+            assertEquals(mode == 0, result.verdicts().get("calls.WITHDRAWN") > 0, "whether a write was withdrawn");
+        }
     }
 }

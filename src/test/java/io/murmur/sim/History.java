@@ -396,12 +396,12 @@ public final class History {
         withdrawals.add(operation);
     }
 
-    public boolean wasWithdrawn(OperationId operation) {
-        return withdrawals.contains(operation);
+    public boolean hasWithdrawals() {
+        return !withdrawals.isEmpty();
     }
 
-    boolean hasWithdrawals() {
-        return !withdrawals.isEmpty();
+    public boolean wasWithdrawn(OperationId operation) {
+        return withdrawals.contains(operation);
     }
 
     public void violate(String sentence) {
@@ -518,7 +518,11 @@ public final class History {
                             ? lastTriesNanos.get(operation)
                             : firstRoundsNanos.get(first.applied().getFirst());
             if (first != null && WriteResult.withdrawalIn(executed.result()) != null) {
-                history.withdrawn(operation);
+                if (world.readsBeforeWrite()) {
+                    history.violate("withdrawn despite read-before-write: " + operation);
+                } else {
+                    history.withdrawn(operation);
+                }
             }
             for (ExecutedKey key : executed.keys()) {
                 key.applied().stream()

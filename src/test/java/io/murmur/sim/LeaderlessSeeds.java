@@ -80,6 +80,7 @@ enum LeaderlessSeeds {
             "AdditionsAreCounted.refusals", 71L,
             "ElementsMatchWrites.replaced", 55L,
             "RefusedMeansNotExecuted.takenBack", 149L,
+            "ElementsMatchWrites.answers", 2L,
             "RepliesMatchSerialOrder.changes", 7L,
             "RepliesMatchSerialOrder.increments", 1L);
 
@@ -124,6 +125,7 @@ enum LeaderlessSeeds {
         var judged = new Verdicts();
         LongStream.concat(seeds.stream(), World.halfWithRuns(seeds))
                 .distinct()
+                .map(seed -> World.mostlyReadingFirst(seeds, seed))
                 .boxed()
                 .gather(Gatherers.windowFixed(BATCH_SEEDS))
                 .forEach(batch -> {

@@ -44,6 +44,7 @@ class LinkedSimulationTest {
     void regionsAgreeAndKeepTheirWrites() {
         Seeds seeds = Seeds.of(12, 150);
         List<LinkedRun.Result> results = SeedPool.get(() -> World.halfWithRuns(seeds)
+                .map(seed -> World.mostlyReadingFirst(seeds, seed))
                 .parallel()
                 .mapToObj(seed -> LinkedRun.run(seed, Safeguards.ALL))
                 .toList());
@@ -65,6 +66,7 @@ class LinkedSimulationTest {
     void regionsKeepValuesThatMove() {
         Seeds seeds = Seeds.of(3, 60);
         List<LinkedRun.Result> results = SeedPool.get(() -> seeds.stream()
+                .map(seed -> World.mostlyReadingFirst(seeds, seed))
                 .parallel()
                 .mapToObj(seed -> LinkedRun.runWithMoves(seed, Safeguards.ALL))
                 .toList());

@@ -7,12 +7,14 @@ import io.murmur.machine.Safeguards;
 import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
 import io.murmur.testing.Tier;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Simulates commands, transactions and scripts that the engine executes on `active` and `passive` keys, beside plain
 /// reads and writes of the same keys, under faults. Every seventh seed also moves replicas.
@@ -78,9 +80,15 @@ class ProgramSimulationTest {
         LeaderlessSeeds.check(Seeds.of(50, 175), seed -> Simulation.runWithPrograms(seed, Safeguards.ALL), MINIMUMS);
     }
 
-    @Test
-    void neverShowsRefusedWriteIfWritesReadFirst() {
-        LeaderlessSeeds.check(Seeds.of(6, 60), Simulation::runWithReadsBeforeWrites, Map.of("calls.PLAIN", 100L));
+    /// Without `read-before-write`, a command in each of these seeds sees a write that is then refused.
+    @ParameterizedTest
+    @ValueSource(longs = {700_006, 900_022, 1_200_891})
+    void showsRefusedWriteOnlyWithoutReadBeforeWrite(long seed) {
+        for (long mode : new long[] {World.READ_FIRST, 0}) {
+            Simulation.Result result = Simulation.runWithPrograms(mode + seed, Safeguards.ALL);
+            assertEquals(List.of(), result.violations(), result::report);
+            assertEquals(mode == 0, result.verdicts().get("calls.WITHDRAWN") > 0, "whether a write was withdrawn");
+        }
     }
 
     @Test

@@ -23,7 +23,8 @@ class RunsSimulationTest {
     void keepsGuaranteesUnderFaults() {
         LeaderlessSeeds.check(
                 Seeds.of(20, 400),
-                seed -> Simulation.run(World.RUN_SEEDS + seed % World.RUN_SEEDS, Safeguards.ALL),
+                seed -> Simulation.run(
+                        World.withoutMode(seed) < World.RUN_SEEDS ? World.RUN_SEEDS + seed : seed, Safeguards.ALL),
                 Map.of("runs.ofOneKey", 10_000L, "runs.ofSeveralKeys", 100L));
     }
 

@@ -117,7 +117,6 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private boolean alive;
     private boolean lostData;
     private boolean isOldCopy;
-    private boolean readsBeforeWrite;
     private long pausedUntilNanos;
     private long tickets;
     private long syncDoneNanos;
@@ -169,7 +168,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
                 cluster.options().replicationLimits(),
                 cluster.safeguards(),
                 new ConversionSettings(rowLimits.headElements(), conversionPauseMillis),
-                readsBeforeWrite);
+                cluster.world().readsBeforeWrite());
         // The correlation ids of a real coordinator never look like those of a lane.
         long boot = cluster.limit() == null ? random.nextLong() : DialogueTable.requesterOf(random.nextLong(), 0);
         ActorId actor = new ActorId(self.node(), self.incarnation());
@@ -313,11 +312,6 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
 
     Introduction introduction() {
         return SimPeers.introductionOf(self);
-    }
-
-    /// Sets `read-before-write` for the next start.
-    void readBeforeWrite() {
-        readsBeforeWrite = true;
     }
 
     /// Sets the link times that this node believes to have measured.

@@ -164,7 +164,6 @@ public final class Simulation {
     private final @Nullable AccessLog log;
 
     private boolean writesContent;
-    private boolean readsBeforeWrite;
     private @Nullable Outages outages;
 
     private enum Load {
@@ -246,13 +245,14 @@ public final class Simulation {
     /// directory. In one run of five, the nodes cannot copy operation ids, as during an upgrade.
     static Result runWithLateRetries(long seed, Safeguards safeguards) {
         boolean moves = seed % 2 == 1;
-        return new SplittableRandom(seed)
+        Simulation simulation = new SplittableRandom(World.withoutMode(seed))
                 .longs(World.RETRY_SEEDS, World.RETRY_SEEDS + World.RUN_SEEDS)
                 .mapToObj(drawn -> new Simulation(drawn, safeguards, moves, false, seed % 5 != 4, Load.PLAIN))
                 .filter(drawn -> moves || drawn.options.losesDataDirectory())
                 .findFirst()
-                .orElseThrow()
-                .run();
+                .orElseThrow();
+        simulation.world.takeModeOf(seed);
+        return simulation.run();
     }
 
     /// Runs `seed` with a size limit that evicts keys.
@@ -262,29 +262,19 @@ public final class Simulation {
 
     /// Runs `seed` with commands, transactions and scripts that the engine executes.
     static Result runWithPrograms(long seed, Safeguards safeguards) {
-        return withPrograms(seed, safeguards).run();
-    }
-
-    /// Like [#runWithPrograms], with `read-before-write = on`. No write may be withdrawn then.
-    static Result runWithReadsBeforeWrites(long seed) {
-        Simulation simulation = withPrograms(seed, Safeguards.ALL);
-        simulation.nodes.forEach(SimNode::readBeforeWrite);
-        simulation.readsBeforeWrite = true;
-        return simulation.run();
-    }
-
-    private static Simulation withPrograms(long seed, Safeguards safeguards) {
-        return new Simulation(seed, safeguards, seed % SEEDS_PER_MOVING_PROGRAMS == 0, false, true, Load.PROGRAMS);
+        return new Simulation(seed, safeguards, seed % SEEDS_PER_MOVING_PROGRAMS == 0, false, true, Load.PROGRAMS)
+                .run();
     }
 
     /// Runs a simulation with collections, which clients also replace as a whole.
     static Result runWithContentWrites(long seed, Safeguards safeguards) {
-        Simulation simulation = new SplittableRandom(seed)
+        Simulation simulation = new SplittableRandom(World.withoutMode(seed))
                 .longs()
                 .mapToObj(drawn -> new Simulation(drawn, safeguards, seed % SEEDS_PER_MOVING_RUN == 9, false))
                 .filter(drawn -> drawn.options.changesElements())
                 .findFirst()
                 .orElseThrow();
+        simulation.world.takeModeOf(seed);
         simulation.writesContent = true;
         return simulation.run();
     }
@@ -322,7 +312,7 @@ public final class Simulation {
     /// Runs a sloppy namespace through repeated [Outages]. The seeds take turns with plain writes, programs and rows.
     static Result runWithOutages(long seed, Safeguards safeguards) {
         Load load = seed % 3 == 0 ? Load.PLAIN : Load.PROGRAMS;
-        Simulation simulation = new SplittableRandom(seed)
+        Simulation simulation = new SplittableRandom(World.withoutMode(seed))
                 .longs()
                 .mapToObj(drawn ->
                         new Simulation(drawn, safeguards, seed % SEEDS_PER_MOVING_PROGRAMS == 0, false, true, load))
@@ -334,6 +324,7 @@ public final class Simulation {
                     new RowLimits(1 + simulation.random.nextInt(3), 64, simulation.random.nextBoolean() ? 0 : 1_000);
             simulation.useRows(limits, seed % 2 == 1);
         }
+        simulation.world.takeModeOf(seed);
         simulation.outages = new Outages(seed, simulation.cluster, simulation.network, simulation.nodes);
         return simulation.run();
     }
@@ -421,7 +412,7 @@ public final class Simulation {
                         + (cluster.limit() == null ? "" : EVICTING)
                         + (outages == null ? "" : WITH_OUTAGES)
                         + (log == null ? "" : EXECUTING)
-                        + (readsBeforeWrite ? ", reading before writes" : "")
+                        + (world.readsBeforeWrite() ? "" : ", without read-before-write")
                         + (usesRows() ? WITH_ROWS + nodes.getFirst().rowLimits() : ""),
                 world.traceHash(),
                 world.resultHash(),
@@ -817,9 +808,6 @@ public final class Simulation {
             if (!operation.hasEnded()) {
                 history.violate("never answered: " + operation);
             }
-        }
-        if (readsBeforeWrite && history.hasWithdrawals()) {
-            history.violate("a write was withdrawn, though all writes read first");
         }
         SimEpochs epochs = cluster.epochs();
         if (epochs != null) {

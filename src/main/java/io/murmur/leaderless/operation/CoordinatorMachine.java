@@ -543,8 +543,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         switch (operation) {
             case ClientOperation.Get get -> read(submission, get, preferred, now);
             case ClientOperation.Query query when mayTakeFastRoute(query) -> read(submission, query, preferred, now);
-            case ClientOperation.Put put when mayTakeFastRoute(put) -> write(submission, put, now);
-            case ClientOperation.Query _, ClientOperation.Put _, ClientOperation.Execute _ ->
+            case ClientOperation.Put put -> write(submission, put, now);
+            case ClientOperation.Query _, ClientOperation.Execute _ ->
                 executeInLane(submission, new LaneWork(operation, null), now);
             case ClientOperation.InSession(var inner, _) -> execute(inner, submission, preferred, now);
         }
@@ -561,15 +561,13 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     ///   sums that it takes.
     /// - A write that replaces the value but keeps the expiry time, if it is sent only once. The write copies that
     ///   time, so its replica must know the time first.
-    /// - With [CoordinatorSettings#readsBeforeWrite], every write that does not replace the key, if it is sent only
-    ///   once.
+    ///
+    /// The caller must also check [CoordinatorSettings#mustReadFirst], which depends on the write's quorum.
     private boolean mayTakeFastRoute(ClientOperation.Put put) {
         Mutation write = put.mutation();
         boolean isOnlyAttempt = put.tries() == AttemptCount.ONLY;
         boolean deletesWhatWasRead = write instanceof Mutation.Delete && put.past() != null && isOnlyAttempt;
-        if (settings.readsBeforeWrite() && !write.replacesKey() && isOnlyAttempt) {
-            return false;
-        } else if (write instanceof ElementChange || deletesWhatWasRead) {
+        if (write instanceof ElementChange || deletesWhatWasRead) {
             return !keyRequests.rows().wasLarge(put.key());
         }
         return !(write.replacesKey() && write.end() == Lifetime.KEPT && isOnlyAttempt);
@@ -639,16 +637,17 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
-    /// Starts a write on this node, or fails it at once if fewer than W replicas are reachable.
+    /// Starts a plain write on this node, or fails it at once if fewer than W replicas are reachable.
     private void write(Submission submission, ClientOperation.Put put, Now now) {
         Target target = submission.target();
         Level level = targets.writeLevel(put, target);
-        if (!targets.canReach(level.writeQuorum(), target)) {
+        if (!mayTakeFastRoute(put) || settings.mustReadFirst(put, target, level)) {
+            executeInLane(submission, new LaneWork(put, null), now);
+        } else if (targets.canReach(level.writeQuorum(), target)) {
+            start(target, newWriteMachine(submission, put, level), now);
+        } else {
             submission.ticket().fail(Failure.TOO_FEW_OWNERS, out);
-            return;
         }
-
-        start(target, newWriteMachine(submission, put, level), now);
     }
 
     private WriteMachine newWriteMachine(Submission submission, ClientOperation.Put put, Level level) {

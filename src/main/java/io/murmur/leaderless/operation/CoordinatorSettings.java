@@ -1,15 +1,28 @@
 package io.murmur.leaderless.operation;
 
 import io.murmur.leaderless.conversion.ConversionSettings;
+import io.murmur.leaderless.operation.message.AttemptCount;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.quorum.Level;
+import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.machine.Safeguards;
 
 /// The settings of a [CoordinatorMachine].
 ///
-/// @param readsBeforeWrite whether a write that the key's contents can refuse always takes the general route. It is
-///     then never withdrawn, so no read can show it before it is refused
+/// @param readsBeforeWrite whether no write is ever withdrawn, so that no read can show a write that is then refused
 public record CoordinatorSettings(
         ReplicationLimits limits, Safeguards safeguards, ConversionSettings conversions, boolean readsBeforeWrite) {
     public CoordinatorSettings(ReplicationLimits limits, Safeguards safeguards) {
-        this(limits, safeguards, ConversionSettings.DEFAULT, false);
+        this(limits, safeguards, ConversionSettings.DEFAULT, true);
+    }
+
+    /// Returns whether a write needs the general route, because an acknowledgement on the fast route could show that it
+    /// must be refused. That cannot happen if it replaces the key, or if the local replica is a quorum by itself.
+    /// Clients retry only writes that replace the key.
+    boolean mustReadFirst(ClientOperation.Put put, Target target, Level level) {
+        return readsBeforeWrite
+                && !put.mutation().replacesKey()
+                && put.tries() == AttemptCount.ONLY
+                && target.voters().count(target.self()::equals) < level.writeQuorum();
     }
 }

@@ -73,6 +73,7 @@ final class Runs {
     }
 
     private final RequestTable requests;
+    private final CoordinatorSettings settings;
     private final ReplicationLimits limits;
     private final Safeguards safeguards;
     private final Coordinator coordinator;
@@ -91,6 +92,7 @@ final class Runs {
 
     Runs(RequestTable requests, CoordinatorSettings settings, Coordinator coordinator, TracedOutputs out) {
         this.requests = requests;
+        this.settings = settings;
         this.limits = settings.limits();
         this.safeguards = settings.safeguards();
         this.coordinator = coordinator;
@@ -114,7 +116,10 @@ final class Runs {
                         || operation.key().length() > RunRequest.OBJECT_BYTES_MAX
                 ? null
                 : planOf(operation, targets);
-        if (plan == null || (!plan.isFirstReplica() && !ticket.isForwarded() && operation.replyDependsOnOrder())) {
+        if (plan == null
+                || (!plan.isFirstReplica() && !ticket.isForwarded() && operation.replyDependsOnOrder())
+                || (operation instanceof ClientOperation.Put put
+                        && settings.mustReadFirst(put, plan.target(), plan.level()))) {
             return false;
         }
         List<RunKey> run = operation.isWrite() ? newWrites : newReads;

@@ -75,6 +75,10 @@ final class WriteMachine implements EventCreator {
     private final Safeguards safeguards;
     private final ObjectMerge objectMerge;
 
+    /// Whether the local replica's decision stands, whatever others report. Such a write began with that replica
+    /// as its quorum ([CoordinatorSettings#mustReadFirst]). A new epoch may add replicas, but must not undo it.
+    private final boolean isDecidedLocally;
+
     private Target target;
     private Level level;
     private WritePhase phase;
@@ -112,6 +116,7 @@ final class WriteMachine implements EventCreator {
         this.ticket = ticket;
         this.put = put;
         this.objectMerge = new ObjectMerge(safeguards);
+        this.isDecidedLocally = settings.readsBeforeWrite() && !put.mutation().replacesKey();
 
         this.firstAttempt = firstAttemptOf(put, ticket);
         this.replication = new Replication(Replication.FIRST, target, requiredAcks(level, safeguards));
@@ -396,8 +401,9 @@ final class WriteMachine implements EventCreator {
     /// does not depend on what others knew.
     private void finish(Now now, Outputs<Outcome> out) {
         StoredObject object = replication.object();
-        boolean mustBeComplete =
-                (put.past() == null || !put.mutation().replacesKey()) && safeguards.has(Safeguard.SUPERSEDE_ROUND);
+        boolean mustBeComplete = !isDecidedLocally
+                && (put.past() == null || !put.mutation().replacesKey())
+                && safeguards.has(Safeguard.SUPERSEDE_ROUND);
         ReplicaReply.EventCreated event = created;
         if (event == null) {
             finishEarlierAttempt(mustBeComplete, now, out);

@@ -116,7 +116,7 @@ class DerivedExpiryTest {
     /// `a` has missed that the hash is large, so its increment has two rounds.
     @Test
     void anIncrementRepliesWithItsNumberIfTheKeyExpiresBetweenItsRounds() {
-        var nodes = new ThreeNodes("k", true, Safeguards.ALL);
+        var nodes = TwoRoutesTest.withoutReadBeforeWrite(true, Safeguards.ALL);
         nodes.run("a HINCRBY k f 2;cut a;b HSET k f 100 g 1 h 1;b PEXPIREAT k @50;join");
         int ticket = nodes.submit("a HINCRBY k f 64");
         nodes.deliverUntil(ReplicaRequest.ExecuteWrite.class::isInstance);
@@ -194,7 +194,7 @@ class DerivedExpiryTest {
     @ParameterizedTest
     @CsvSource({"SADD k x, SADD k y, {y}", "SET k 5, INCRBY k 2, 2", "PFADD k x, PFADD k y, about 1"})
     void correctsAnOutdatedCopyDuringAnUpgrade(String create, String add, String shown) {
-        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
+        var nodes = TwoRoutesTest.withoutReadBeforeWrite(false, Safeguards.ALL);
         nodes.useFeatures(feature -> feature != Feature.DERIVED_EXPIRY);
         nodes.run("a " + create + ";a PEXPIREAT k @500;cut a;b DEL k;join;a " + add);
         assertEquals(shown, nodes.shown());

@@ -16,6 +16,7 @@ import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.TestCluster;
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.conversion.ConversionSettings;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -125,6 +126,9 @@ class ExecuteMachineTest {
     /// With W = N and R = 1, the local replica has every acknowledged write, so there is no read to repeat.
     @Test
     void completesWriteWithoutReadQuorumIfLocalReplicaHasPurgedWhatWasReported() {
+        var settings =
+                new CoordinatorSettings(OperationHarness.LIMITS, Safeguards.ALL, ConversionSettings.DEFAULT, false);
+        coordinator = new CoordinatorMachine(cluster(), NAMESPACES, settings, 5);
         var put = new ClientOperation.Put(
                 Key.of("all:k"), new CounterAdd(1), null, OperationHarness.operation(1), AttemptCount.ONLY, 0);
         tell(new CoordinatorInput.Submitted(TICKET, put, 1000, OperationHarness.trace()));

@@ -1,10 +1,11 @@
 package io.murmur.leaderless.operation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.murmur.leaderless.conversion.ConversionSettings;
 import io.murmur.leaderless.replica.ThreeNodes;
 import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,9 +15,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests when a write is visible that only an outdated replica accepts. [ThreeNodes] explains the notation.
 class RefusedWriteTest {
-    static final CoordinatorSettings READING_FIRST =
-            new CoordinatorSettings(ReplicationLimits.DEFAULT, Safeguards.ALL, ConversionSettings.DEFAULT, true);
-
     /// @param history ends with a write that `a` has missed
     /// @param read a read of the key, whose right reply is `right`. It is `withWrite` if it shows the refused write
     record Case(String history, String write, String refusal, String read, String right, String withWrite) {}
@@ -37,13 +35,14 @@ class RefusedWriteTest {
                         "SISMEMBER k x",
                         "0",
                         "1"),
-                new Case("cut a;b SET k text", "SADD k x", "WRONG_TYPE", "TYPE k", "string", "set"));
+                new Case("cut a;b SET k text", "SADD k x", "WRONG_TYPE", "TYPE k", "string", "set"),
+                new Case("cut a;b SADD k x", "PFADD k y", "WRONG_TYPE", "TYPE k", "set", "string"));
     }
 
     @ParameterizedTest
     @MethodSource("cases")
     void isNeverStoredIfWritesReadFirst(Case tried) {
-        var nodes = new ThreeNodes("k", false, READING_FIRST);
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
         nodes.run(tried.history() + ";join");
         var stored = nodes.objectAt("b");
         int write = nodes.submit("a " + tried.write());
@@ -60,7 +59,7 @@ class RefusedWriteTest {
     @ParameterizedTest
     @MethodSource("cases")
     void isOtherwiseVisibleOnlyUntilItsReply(Case tried) {
-        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
+        var nodes = TwoRoutesTest.withoutReadBeforeWrite(false, Safeguards.ALL);
         nodes.run(tried.history() + ";join");
         int write = nodes.submit("a " + tried.write());
         nodes.deliverUntil(message -> message instanceof ReplicaReply.Stored(_, var beyond) && beyond.isKnown());
@@ -78,7 +77,7 @@ class RefusedWriteTest {
     /// The fraction is added after the increment was stored, but before its writer has an acknowledgement.
     @Test
     void isNotRefusedBecauseOfALaterWriteIfWritesReadFirst() {
-        var nodes = new ThreeNodes("k", false, READING_FIRST);
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
         int write = nodes.submit("a HINCRBY k f 8");
         nodes.deliverUntil(ReplicaReply.Stored.class::isInstance);
         nodes.loseMessages();
@@ -91,9 +90,22 @@ class RefusedWriteTest {
 
     @Test
     void readingFirstCostsARoundTripExceptForWritesThatReplaceTheKey() {
-        var nodes = new ThreeNodes("k", false, READING_FIRST);
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
         assertEquals(1, nodes.roundTripsOf("a SET k 1"));
         assertEquals(2, nodes.roundTripsOf("a INCRBY k 1"));
         assertEquals(1, nodes.roundTripsOf("a DEL k"));
+    }
+
+    @Test
+    void aWriteThatAwaitsNoOtherReplicaReadsNone() {
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
+        int write = nodes.submit("a INCRBY k 1", 1);
+        assertInstanceOf(ReplicaRequest.CreateEvent.class, nodes.underWay().getFirst());
+        nodes.run("");
+        assertEquals("1", nodes.replyTo(write));
+
+        var passive = new ThreeNodes("passive:k", false, Safeguards.ALL);
+        passive.submit("a SADD k x");
+        assertInstanceOf(ReplicaRequest.CreateEvent.class, passive.underWay().getFirst());
     }
 }

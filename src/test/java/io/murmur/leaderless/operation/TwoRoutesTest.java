@@ -3,6 +3,7 @@ package io.murmur.leaderless.operation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.murmur.leaderless.conversion.ConversionSettings;
 import io.murmur.leaderless.replica.ThreeNodes;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the two routes of a plain write on real coordinators and lanes. [ThreeNodes] explains the notation.
 class TwoRoutesTest {
-    private final ThreeNodes nodes = new ThreeNodes("k", false, Safeguards.ALL);
+    private final ThreeNodes nodes = withoutReadBeforeWrite(false, Safeguards.ALL);
 
     /// All replicas know the first column, and `a` misses the second. Then `a` executes a command, which must have the
     /// reply and the effect that it has in Redis. If a safeguard is named, the result is wrong without it.
@@ -95,7 +96,7 @@ class TwoRoutesTest {
         assertEquals(expected, resultOf(history, false, Safeguards.ALL));
         assertEquals(expected, resultOf(history, true, Safeguards.ALL), "with rows");
         for (boolean isLarge : List.of(false, true)) {
-            var cluster = new ThreeNodes("k", isLarge, RefusedWriteTest.READING_FIRST);
+            var cluster = new ThreeNodes("k", isLarge, Safeguards.ALL);
             assertEquals(expected, List.of(cluster.run(history), cluster.shown()), "with read-before-write");
         }
         if (needed != null) {
@@ -105,13 +106,13 @@ class TwoRoutesTest {
 
     @Test
     void anOutdatedReplicaDropsTheTimeOfAFieldThatHasExpiredWithItsKey() {
-        var cluster = new ThreeNodes("k", false, Safeguards.ALL);
+        var cluster = withoutReadBeforeWrite(false, Safeguards.ALL);
         cluster.run("cut a;b HSETEX k PXAT @300 FIELDS 1 f 1;b PEXPIREAT k @50;wait 100;join;a HINCRBY k f 2;wait 300");
         assertEquals("{f=2}", cluster.shown());
     }
 
     private static List<String> resultOf(String history, boolean isLarge, Safeguards safeguards) {
-        var cluster = new ThreeNodes("k", isLarge, safeguards);
+        var cluster = withoutReadBeforeWrite(isLarge, safeguards);
         return List.of(cluster.run(history), cluster.shown());
     }
 
@@ -271,5 +272,13 @@ class TwoRoutesTest {
     @Test
     void aRefusalNeedsNoMoreReplicasThanTheWrite() {
         assertEquals("NO_SUCH_KEY", new ThreeNodes("passive:k", false, Safeguards.ALL).run("cut a;a PEXPIREAT k @500"));
+    }
+
+    /// Returns a cluster in which all plain writes of small keys begin on the fast route.
+    static ThreeNodes withoutReadBeforeWrite(boolean isLarge, Safeguards safeguards) {
+        return new ThreeNodes(
+                "k",
+                isLarge,
+                new CoordinatorSettings(ReplicationLimits.DEFAULT, safeguards, ConversionSettings.DEFAULT, false));
     }
 }

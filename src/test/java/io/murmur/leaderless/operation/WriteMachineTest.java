@@ -42,6 +42,8 @@ import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.UnseenBySender;
+import io.murmur.leaderless.value.change.WriteResult;
+import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.NodeId;
@@ -113,6 +115,21 @@ class WriteMachineTest {
 
     private static ReplicaReply refused(int phase, Refusal reason) {
         return new ReplicaReply.Refused(CORRELATION | phase, reason);
+    }
+
+    /// In the new epoch, another replica can complete the quorum. A second round could then withdraw the write.
+    @Test
+    void keepsAnIncrementThatBeganWithItsReplicaAsTheQuorum() {
+        var put = new ClientOperation.Put(KEY, new CounterAdd(1), null, OPERATION, AttemptCount.ONLY, 1);
+        var machine = new WriteMachine(
+                stand.target(), OperationHarness.ticket(), put, new Level(1, 1), OperationHarness.SETTINGS);
+        stand.begin(machine);
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        machine.inEpoch(stand.target(), new Level(1, 1));
+        stand.reply(B, beyond(FIRST, VersionVector.of(dot(B, 1))));
+
+        assertNull(machine.successor());
+        assertEquals(new WriteResult(false, 0), machine.ticket().result());
     }
 
     @Test

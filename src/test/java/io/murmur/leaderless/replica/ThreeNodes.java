@@ -83,7 +83,7 @@ public final class ThreeNodes {
     }
 
     ThreeNodes(String key, boolean isLarge, Safeguards safeguards, ConversionSettings conversions) {
-        this(key, isLarge, new CoordinatorSettings(ReplicationLimits.DEFAULT, safeguards, conversions, false));
+        this(key, isLarge, new CoordinatorSettings(ReplicationLimits.DEFAULT, safeguards, conversions, true));
     }
 
     public ThreeNodes(String key, boolean isLarge, CoordinatorSettings settings) {

@@ -74,6 +74,7 @@ class PipelinedWritesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         INCR k;INCR k;EXPIRE k 9;SADD k m;INCR k;GET k             | 1 2 1 -WRONGTYPE 3 "3" | 3
+        SADD k a;SADD k b;SADD k a                                 | 1 1 0                  | 2
         SET k a;SET k b;SETEX k 9 c;SET k d;GET k;TTL k            | OK OK OK OK "d" -1     | 4
         SET k a;SET k b PXAT 4000000000000;SET k c KEEPTTL;PEXPIRETIME k | OK OK OK 4000000000000 | 4
         SET k a;SET k b;GET k;SET k c;GET k                        | OK OK "b" OK "c"       | 5

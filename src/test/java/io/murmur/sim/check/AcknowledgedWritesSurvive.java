@@ -84,7 +84,7 @@ public final class AcknowledgedWritesSurvive implements Checker {
     private boolean survives(History history, History.Creating creating, StoredObject seen) {
         for (Sibling sibling : seen.siblings()) {
             if (sibling.operation().equals(creating.operation())
-                    || continuesCount(sibling, creating)
+                    || (history.hasWithdrawals() && continuesCount(sibling, creating))
                     || wasSuperseded(history, creating, sibling, seen)) {
                 return true;
             }

@@ -152,6 +152,7 @@ class SpecificationSimulationTest {
             List<String> rare) {
         var all = new Findings("all seeds");
         World.halfWithRuns(seeds)
+                .map(seed -> World.mostlyReadingFirst(seeds, seed))
                 .boxed()
                 .gather(Gatherers.windowFixed(BATCH_SEEDS))
                 .forEach(batch -> SeedPool.get(() -> batch.parallelStream()

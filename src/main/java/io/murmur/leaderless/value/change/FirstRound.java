@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | on the quorum's state, the write | the replica |
 /// |---|---|
-/// | is refused | [withdraws][#withdraw] the events |
+/// | is refused, which needs `read-before-write = off` | [withdraws][#withdraw] the events |
 /// | has the same effect | leaves them, see [#isComplete] |
 /// | has another effect | [replaces][#redo] them |
 ///

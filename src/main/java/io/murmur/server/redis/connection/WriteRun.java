@@ -41,9 +41,6 @@ record WriteRun(List<PendingOperation> writes, ClientOperation operation) {
 
     private static final Set<String> OVERWRITING_COMMANDS = Set.of("SET", "SETEX", "PSETEX");
 
-    /// A program reads before it writes, so it saves nothing for two writes.
-    private static final int PROGRAM_WRITES_MIN = 3;
-
     /// Other keys of the lane wait for a program, and each write of a large collection can take milliseconds.
     private static final int WRITES_MAX = 32;
 
@@ -66,9 +63,7 @@ record WriteRun(List<PendingOperation> writes, ClientOperation operation) {
         // Expiry times alone do not need the first replica, which may be far away.
         boolean needsFirstReplica =
                 writes.stream().anyMatch(write -> ((ClientOperation.OfKey) write.operation()).replyDependsOnOrder());
-        return needsFirstReplica && writes.size() >= PROGRAM_WRITES_MIN
-                ? new WriteRun(writes, programOf(writes, dependencies))
-                : null;
+        return needsFirstReplica && writes.size() > 1 ? new WriteRun(writes, programOf(writes, dependencies)) : null;
     }
 
     private static boolean overwrites(PendingOperation write) {

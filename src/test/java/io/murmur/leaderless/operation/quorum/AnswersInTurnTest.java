@@ -107,6 +107,14 @@ class AnswersInTurnTest {
                 type, assertInstanceOf(Output.Send.class, outputs.getFirst()).message());
     }
 
+    /// Asserts that this node asks the replicas itself, beginning with its own, and forwards nothing.
+    private static void assertBeginsHere(List<Output<Outcome>> outputs) {
+        assertEquals(B, receivers(outputs).getFirst());
+        outputs.forEach(output -> assertInstanceOf(
+                ReplicaRequest.class,
+                assertInstanceOf(Output.Send.class, output).message()));
+    }
+
     private static Output<Outcome> failed(long ticket, Failure failure) {
         return new Output.Answer<>(ticket, new Outcome.Failed(failure));
     }
@@ -130,7 +138,7 @@ class AnswersInTurnTest {
                     put(mutation),
                     only(PeerMessage.Forward.class, A, submit(put(mutation))).operation());
             silent.add(A);
-            only(ReplicaRequest.CreateEvent.class, B, submit(put(mutation)));
+            assertBeginsHere(submit(put(mutation)));
             silent.add(C);
             tick();
             silent.clear();
@@ -152,16 +160,13 @@ class AnswersInTurnTest {
     @Test
     void executesForwardedWrite() {
         var forward = new PeerMessage.Forward(9, new PeerMessage.Serial(1, 1), put(ADD), 500);
-        only(
-                ReplicaRequest.CreateEvent.class,
-                B,
-                tell(new CoordinatorInput.PeerMessageReceived(C, forward, ServiceTime.unknown(0))));
+        assertBeginsHere(tell(new CoordinatorInput.PeerMessageReceived(C, forward, ServiceTime.unknown(0))));
     }
 
     @Test
     void executesLocallyIfEarlierReplicasDidNotExecute() {
         PeerMessage.Forward forward = only(PeerMessage.Forward.class, A, submit(put(ADD)));
-        only(ReplicaRequest.CreateEvent.class, B, refusedBy(A, forward));
+        assertBeginsHere(refusedBy(A, forward));
         assertEquals(1, coordinator.inFlight());
     }
 
@@ -171,7 +176,7 @@ class AnswersInTurnTest {
         assertEquals(List.of(), tick());
         silent.add(A);
         assertEquals(List.of(failed(1, Failure.UNKNOWN)), tick());
-        only(ReplicaRequest.CreateEvent.class, B, submit(put(ADD)));
+        assertBeginsHere(submit(put(ADD)));
     }
 
     @Test

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 
-/// Implements the plain writes of leaderless sets, hashes and sorted sets. Unless a collection is large, they take the
-/// fast route. Nodes of all releases know their operations. The engine executes all other commands on collections.
+/// Implements the plain writes of leaderless sets, hashes and sorted sets. They need no engine, and nodes of all
+/// releases know their operations. The engine executes all other commands on collections.
 final class CollectionCommands {
 
     private static final List<String> ZADD_OPTIONS = List.of("NX", "XX", "GT", "LT", "CH", "INCR");
