@@ -11,8 +11,9 @@ import java.util.List;
 /// The copies of a shard's rows that are kept before wrong rows are replaced, in case they were the right ones. Each
 /// copy is a subdirectory that is named by its time, and consists of hard links. Must be used by one thread at a time.
 ///
-/// A copy takes space as compactions replace the files that it shares. So there are at most two: the oldest, which
-/// precedes all repairs of an incident, and the newest.
+/// A copy takes space as compactions replace the files that it shares. So there are at most three: the oldest, the
+/// oldest of the last hour, and the newest. The first two precede the repairs of an incident, and so have the rows that
+/// later copies lack.
 ///
 /// @param directory the directory that holds the copies
 public record ReplacedRows(Path directory) {
@@ -20,15 +21,22 @@ public record ReplacedRows(Path directory) {
     /// The time after which a copy is deleted.
     public static final long KEEP_MILLIS = Duration.ofDays(7).toMillis();
 
+    private static final long INCIDENT_MILLIS = Duration.ofHours(1).toMillis();
+
     /// Makes a copy, and returns its path.
     public Path keep(StoredRows rows, long wallMillis) throws IOException {
         Files.createDirectories(directory);
         List<Path> copies = copies();
-        for (Path newer : copies.subList(Math.min(1, copies.size()), copies.size())) {
-            Directories.delete(newer);
+        long previousMillis = Long.MIN_VALUE;
+        for (Path earlier : copies) {
+            boolean beginsIncident =
+                    previousMillis < wallMillis - INCIDENT_MILLIS && timeOf(earlier) >= wallMillis - INCIDENT_MILLIS;
+            if (!earlier.equals(copies.getFirst()) && !beginsIncident) {
+                Directories.delete(earlier);
+            }
+            previousMillis = timeOf(earlier);
         }
-        Path copy = directory.resolve(
-                Long.toString(copies.isEmpty() ? wallMillis : Math.max(wallMillis, timeOf(copies.getFirst()) + 1)));
+        Path copy = directory.resolve(Long.toString(Math.max(wallMillis, previousMillis + 1)));
         rows.linkTo(copy);
         return copy;
     }

@@ -33,4 +33,15 @@ final class ReplacedRowsTest {
         copies.deleteBefore(40);
         assertEquals(List.of("40"), namesIn(copies));
     }
+
+    @Test
+    void keepsTheFirstCopyOfALaterIncident(@TempDir Path folder) throws IOException {
+        ReplacedRows copies = new ReplacedRows(folder.resolve(RowFiles.REPLACED));
+        try (StoredRows rows = new RocksRows(folder.resolve(RowFiles.ROWS), 1 << 20, 1 << 19)) {
+            for (long millis : List.of(10L, 20L, 90_000_000L, 90_000_010L, 90_000_020L)) {
+                copies.keep(rows, millis);
+            }
+        }
+        assertEquals(List.of("10", "90000000", "90000020"), namesIn(copies));
+    }
 }

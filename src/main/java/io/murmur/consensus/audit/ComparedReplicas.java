@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param rows the number of rows that were compared
 /// @param differing the keys whose values differ between replicas, up to a maximum number
 /// @param isFinished false if the comparison ran out of time. It is true if the comparison ended early because it
-///     found the maximum number of differing keys, or because too few replicas replied
+///     found the maximum number of differing keys or an outvoted replica, or because too few replicas replied
 public record ComparedReplicas(
         GroupId group,
         SortedMap<NodeId, Replica> replicas,

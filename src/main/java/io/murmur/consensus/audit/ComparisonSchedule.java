@@ -1,6 +1,7 @@
 package io.murmur.consensus.audit;
 
 import io.murmur.machine.Now;
+import java.util.Comparator;
 
 /// Decides when a node compares the replicas of one Raft group without being asked by an operator. Mutable.
 ///
@@ -13,6 +14,11 @@ import io.murmur.machine.Now;
 ///
 /// A rest is an hour if the cycle is a day. It bounds the work for a group whose leader keeps changing.
 public final class ComparisonSchedule {
+
+    /// The order in which due groups are compared: urgent ones first, and then by how long they have been due.
+    public static final Comparator<ComparisonSchedule> ORDER = (one, other) -> one.isUrgent() == other.isUrgent()
+            ? Long.signum(one.dueNanos - other.dueNanos)
+            : Boolean.compare(other.isUrgent(), one.isUrgent());
 
     /// Lets handovers and catching up end before a comparison begins.
     private static final long SOON_MILLIS_MAX = 10_000;
@@ -55,7 +61,7 @@ public final class ComparisonSchedule {
     }
 
     /// Returns whether the next comparison goes before the regular ones of other groups.
-    public boolean isUrgent() {
+    private boolean isUrgent() {
         return isUrgent || hasDifference();
     }
 

@@ -53,6 +53,10 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     /// The comparison ends after this number of differing keys, because further keys would add no information.
     private static final int DIFFERING_MAX = 32;
 
+    /// The number of pages that are compared from the first outvoted row on, see [#endSoonAfterVerdict]. In a small
+    /// group, they show whether the other replicas have wrong rows too.
+    private static final int PAGES_WITH_VERDICT_MAX = 20;
+
     /// The maximum number of times that a Paxos register is checked. The pause doubles with each check, up to two
     /// seconds.
     private static final int CHECKS_MAX = 12;
@@ -91,6 +95,8 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     /// The time at which the next page is due, or null if the comparison does not wait for that.
     private @Nullable Long nextPageNanos;
 
+    private boolean endsAfterVerdict;
+    private int pagesWithVerdict;
     private long rows;
     private boolean isDone;
 
@@ -329,7 +335,11 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     private void endPage(Now now, Outputs<?> out) {
         rows += page.size();
         pageStartExclusive = pageEndInclusive;
-        isDone = !comparesRows || pageStartExclusive == null || differing.size() >= DIFFERING_MAX;
+        pagesWithVerdict += outvoted.isEmpty() ? 0 : 1;
+        isDone = !comparesRows
+                || pageStartExclusive == null
+                || differing.size() >= DIFFERING_MAX
+                || (endsAfterVerdict && pagesWithVerdict >= PAGES_WITH_VERDICT_MAX);
         if (!isDone && pagePauseMillis > 0) {
             nextPageNanos = now.nanosAfterMillis(pagePauseMillis);
         } else if (!isDone) {
@@ -341,6 +351,21 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     /// at which the replica first reported such a row.
     public SortedMap<NodeId, Long> outvoted() {
         return Collections.unmodifiableSortedMap(outvoted);
+    }
+
+    /// Returns the [#outvoted] replicas if the others can elect a leader and refill them, and otherwise none.
+    /// The others must be a majority of `voters`, and must have had all their rows at the last request. If most
+    /// replicas have some wrong row, a repair would only copy one of them.
+    public SortedMap<NodeId, Long> repairable(Collection<NodeId> voters) {
+        long intactCount = voters.stream()
+                .filter(node -> remaining.contains(node) && !outvoted.containsKey(node))
+                .count();
+        return intactCount >= Quorums.majorityOf(voters.size()) ? outvoted() : Collections.emptySortedMap();
+    }
+
+    /// Makes the comparison end a few pages after a replica is outvoted, so that its repair need not wait.
+    public void endSoonAfterVerdict() {
+        endsAfterVerdict = true;
     }
 
     /// Makes the comparison pause after each page.

@@ -276,8 +276,19 @@ public final class GroupReplica {
 
     /// Handles a follower's refusal of an entry. A leader that a majority has outvoted steps down.
     public void handleDispute(NodeId from, GroupMessage.Dispute dispute, GroupStep step) {
-        if (disputes.outvotesLeader(from, dispute)) {
-            raft.nameSuccessor(from, step);
+        switch (disputes.decide(from, dispute, step.now())) {
+            case OPEN -> {}
+            case FOLLOWER_GIVES_WAY -> step.send(from, new GroupMessage.Overruled(dispute.term(), dispute.index()));
+            case LEADER_IS_WRONG -> {
+                raft.nameSuccessor(from, step);
+                distrustRows(step);
+            }
+        }
+    }
+
+    /// Handles the leader's decision of a tie. This replica accepts the refused entry when it is sent again.
+    public void handleOverruled(GroupMessage.Overruled decision, GroupStep step) {
+        if (checker.mustGiveWay(decision)) {
             distrustRows(step);
         }
     }

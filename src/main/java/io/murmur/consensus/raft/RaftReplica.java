@@ -110,6 +110,9 @@ public final class RaftReplica {
     /// pre-vote that this replica wins in a recovery.
     private long yieldEndNanos = Role.Follower.NEVER;
 
+    /// The earliest time of the next [#urgeElectionForRepair], or `NEVER` before the first.
+    private long nextUrgeNanos = Role.Follower.NEVER;
+
     /// Creates a replica from its stored state.
     ///
     /// @param replicas the replicas of the group, including this one
@@ -672,7 +675,10 @@ public final class RaftReplica {
                 resendUnacknowledged(leaderState, step);
                 handOver(leaderState, step);
             }
-            case Role.Follower followerState -> searchLeaderAsLearner(followerState, step);
+            case Role.Follower followerState -> {
+                searchLeaderAsLearner(followerState, step);
+                urgeElectionForRepair(step);
+            }
             case Role.Candidate campaign -> endElectionIfTimedOut(campaign, step);
         }
     }
@@ -705,10 +711,21 @@ public final class RaftReplica {
             } else {
                 askForVotes(true, step);
             }
-            if (hasWrongRows) {
-                // This replica may have been the leader, and the others may see no need for an election.
-                urgeElection(step);
-            }
+        }
+    }
+
+    /// Urges an election while this replica has wrong rows and knows no leader. It may have been the leader, and
+    /// the others may see no need for one.
+    ///
+    /// The pause is random and outlasts terms. A request in each term would bring back the candidates that have
+    /// just dropped out of a split vote, which could then repeat forever.
+    private void urgeElectionForRepair(RaftStep step) {
+        if (hasWrongRows
+                && leader() == null
+                && (nextUrgeNanos == Role.Follower.NEVER || step.now().hasReached(nextUrgeNanos))) {
+            long timeoutNanos = settings.electionTimeoutNanos();
+            nextUrgeNanos = step.now().nanos() + timeoutNanos + random.nextLong(timeoutNanos);
+            urgeElection(step);
         }
     }
 
@@ -1014,7 +1031,7 @@ public final class RaftReplica {
             case Role.Follower followerState -> {
                 if (candidate.equals(followerState.leader)) {
                     // The known leader has stepped down, or it would not ask for a vote.
-                    followerState.leader = null;
+                    followerState.forgetLeader();
                 }
                 boolean isLeaderResponsive = isLeaderResponsive(followerState, step);
                 if (isLeaderResponsive) {
@@ -1293,6 +1310,22 @@ public final class RaftReplica {
         } else {
             acknowledge(followerState, step);
         }
+    }
+
+    /// Returns the number of replicas, including one that is joining.
+    public int replicaCount() {
+        return replicas.all().size();
+    }
+
+    /// Returns this leader and the followers that have acknowledged an entry.
+    public List<NodeId> holdersOf(long index) {
+        List<NodeId> holders = new ArrayList<>(List.of(self));
+        for (Leader.Progress follower : ((Leader) role).followers) {
+            if (follower.matchIndex >= index) {
+                holders.add(follower.node);
+            }
+        }
+        return holders;
     }
 
     /// Returns whether the selected nodes are a majority of the group.

@@ -49,6 +49,13 @@ sealed interface Role permits Role.Follower, Role.Candidate, Leader {
         /// The candidate for which this replica has voted, while that vote has not been sent yet. Otherwise null.
         @Nullable
         NodeId pendingVoteFor;
+
+        /// Forgets the leader, and drops its messages that still wait. An entry is checked only for a known leader.
+        void forgetLeader() {
+            leader = null;
+            unchecked = null;
+            outOfOrder.clear();
+        }
     }
 
     /// The state of a replica that asks for pre-votes or for votes.

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// The services that the shard provides to one replica: its rows, the log, the network and the clock. The shard calls
 /// the replica through [HostedGroup], and the replica calls the shard through this class.
@@ -60,6 +61,13 @@ public final class GroupHost {
     /// Whether the replica has written a log record or released entries since the last checkpoint. It starts as true,
     /// because the records that were replayed at startup may exist only in the log.
     private boolean isDirty = true;
+
+    /// The action that waits for the next checkpoint, and the one that waits for the running checkpoint.
+    private @Nullable Runnable afterNextCheckpoint;
+
+    private @Nullable Runnable afterCheckpoint;
+
+    private boolean isDiscarded;
 
     GroupHost(GroupId id, GroupProtocol protocol, StoredGroup stored, Shared shared) {
         this.id = id;
@@ -281,6 +289,17 @@ public final class GroupHost {
         return rows;
     }
 
+    /// Prepares the discarding of this replica: writes its rows in a checkpoint, keeps a copy, and then runs `onKept`.
+    void discardAfterCopy(Runnable onKept) {
+        isDiscarded = true;
+        isDirty = true;
+        afterNextCheckpoint = () -> keepRows(onKept);
+    }
+
+    boolean isDiscarded() {
+        return isDiscarded;
+    }
+
     boolean needsCheckpoint() {
         return isDirty || rows.hasChanged() || group.needsFlush();
     }
@@ -293,11 +312,17 @@ public final class GroupHost {
 
     StoredRows.Changes beginCheckpoint() {
         isDirty = false;
+        afterCheckpoint = afterNextCheckpoint != null ? afterNextCheckpoint : afterCheckpoint;
+        afterNextCheckpoint = null;
         return new StoredRows.Changes(id, rows.beginCheckpoint(), group.beginCheckpoint());
     }
 
     void endCheckpoint() {
         rows.endCheckpoint();
         touch().endCheckpoint();
+        if (afterCheckpoint != null) {
+            afterCheckpoint.run();
+            afterCheckpoint = null;
+        }
     }
 }

@@ -298,23 +298,35 @@ public final class GroupTable {
         }
     }
 
-    /// Replies with the end of a replica's log, unless the request says to discard the replica. A blank learner
-    /// then takes its place, as after the loss of its files, and replies when the request is resent.
+    /// Replies with the end of a replica's log, unless a request has said to discard the replica. Once a copy of
+    /// its rows is kept, a blank learner takes its place, as after the loss of its files. That learner replies when
+    /// the request is resent.
     private void showOrDiscardLog(GroupId group, NodeId from, GroupMessage.AskLogEnd request) {
         GroupHost host = hosted.get(group);
+        if (host == null || host.isDiscarded()) {
+            return;
+        }
         // A generation is never 0, and differs from those of earlier processes.
         long generation = (caller.start() << Integer.SIZE) + 1 + discards.getOrDefault(group, 0);
-        GroupMessage.LogEnd end = host == null ? null : host.group().logEnd(request.requestId(), generation);
+        GroupMessage.LogEnd end = host.group().logEnd(request.requestId(), generation);
         if (end != null && request.discard() == generation) {
             LOG.warn(
                     "murmur recover has chosen the rows of other nodes for Raft group {}: this node discards its"
                             + " replica",
                     group);
+            host.discardAfterCopy(() -> replaceWithBlank(host));
+            shared.thread().runLater(shared.files()::checkpoint);
+        } else if (end != null) {
+            shared.batch().send(group, from, end);
+        }
+    }
+
+    private void replaceWithBlank(GroupHost host) {
+        GroupId group = host.id();
+        if (host.equals(hosted.get(group))) {
             discards.merge(group, 1, Integer::sum);
             dropReplica(group);
             updateReplica(group, peers.replicasOf(group), true);
-        } else if (end != null) {
-            shared.batch().send(group, from, end);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ComparisonSchedule;
 import io.murmur.consensus.audit.ComparisonSettings;
 import io.murmur.consensus.audit.ReplicaComparison;
@@ -10,13 +9,12 @@ import io.murmur.consensus.group.rows.Rows;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.DialogueTable;
-import io.murmur.machine.dialogue.Quorums;
-import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +39,8 @@ public final class RegularComparisons {
     private final Map<GroupId, GroupHost> hosted;
     private final DialogueTable dialogues;
     private final Map<GroupId, ComparisonSchedule> schedules = new TreeMap<>();
-    private final ArrayDeque<GroupId> dueGroups = new ArrayDeque<>();
+    private final PriorityQueue<GroupId> dueGroups =
+            new PriorityQueue<>(Comparator.comparing(this::scheduleOf, ComparisonSchedule.ORDER));
     private @Nullable ComparisonSettings settings;
     private @Nullable Running running;
     private long ticks;
@@ -110,11 +109,13 @@ public final class RegularComparisons {
             return;
         } else if (!isResponsibleFor(host) && !schedule.hasDifference()) {
             schedule.skip(peers.now());
-        } else if (schedule.isUrgent()) {
-            dueGroups.addFirst(host.id());
         } else {
-            dueGroups.addLast(host.id());
+            dueGroups.add(host.id());
         }
+    }
+
+    private ComparisonSchedule scheduleOf(GroupId group) {
+        return Objects.requireNonNull(schedules.get(group));
     }
 
     /// The leader compares a group. An idle group may have none, and is then compared by its first reachable voter.
@@ -135,11 +136,12 @@ public final class RegularComparisons {
             skipped.removeIf(peers::isReachable);
             ReplicaComparison comparison = new ReplicaComparison(group, true, voters, true, skipped, dialogues.open());
             comparison.limitRate(pageMillis);
+            comparison.endSoonAfterVerdict();
             running = new Running(
                     group, comparison, (node, message, _) -> batch.send(group, node, (GroupMessage) message));
             comparison.begin(peers.now(), running.out());
         } else {
-            Objects.requireNonNull(schedules.get(group)).skip(peers.now());
+            scheduleOf(group).skip(peers.now());
         }
     }
 
@@ -153,24 +155,11 @@ public final class RegularComparisons {
         ComparisonSchedule schedule = schedules.get(group);
         GroupHost host = hosted.get(group);
         if (schedule != null && host != null) {
-            ComparedReplicas result = comparison.report();
-            SortedMap<NodeId, Long> outvoted = comparison.outvoted();
-            if (leavesMajority(result, outvoted.keySet())) {
-                outvoted.forEach((node, applied) -> batch.send(group, node, new GroupMessage.Outvoted(applied)));
-            }
-            schedule.onCompared(result, peers.now());
+            comparison
+                    .repairable(peers.votersOf(group))
+                    .forEach((node, applied) -> batch.send(group, node, new GroupMessage.Outvoted(applied)));
+            schedule.onCompared(comparison.report(), peers.now());
             host.group().onCompared(schedule.hasLastingDifference());
         }
-    }
-
-    /// Returns whether a majority can elect a leader and refill the outvoted replicas. If most replicas have some wrong
-    /// row, a repair would only copy one of them.
-    private boolean leavesMajority(ComparedReplicas result, Set<NodeId> outvoted) {
-        List<NodeId> voters = peers.votersOf(result.group());
-        long intactCount = voters.stream()
-                .filter(node -> result.replicas().containsKey(node) && !outvoted.contains(node))
-                .filter(node -> result.stateOf(node) == ComparedReplicas.State.COMPARED)
-                .count();
-        return intactCount >= Quorums.majorityOf(voters.size());
     }
 }

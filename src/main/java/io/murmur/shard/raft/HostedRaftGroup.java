@@ -114,6 +114,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
             case GroupMessage.EarlyReply reply -> replica.receiveEarlyReply(from, reply, this);
             case GroupMessage.AskLeader _ -> replica.handleLeaderQuery(from, this);
             case GroupMessage.Dispute dispute -> replica.handleDispute(from, dispute, this);
+            case GroupMessage.Overruled decision -> replica.handleOverruled(decision, this);
             case GroupMessage.Outvoted outvoted -> replica.handleOutvoted(outvoted, this);
             case GroupMessage.AskRows request -> {
                 comparedTerm = request.appliedPage() == 0 ? 0 : comparedTerm;

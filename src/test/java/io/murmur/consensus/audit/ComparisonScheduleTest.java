@@ -1,5 +1,6 @@
 package io.murmur.consensus.audit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import io.murmur.machine.Now;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ComparisonScheduleTest {
@@ -65,5 +67,20 @@ final class ComparisonScheduleTest {
 
         schedule.onCompared(EQUAL, at(10 + HOUR));
         assertFalse(schedule.hasLastingDifference());
+    }
+
+    @Test
+    void takesUrgentGroupsFirstAndThenTheOneThatHasWaitedLongest() {
+        var regular = new ComparisonSchedule(DAY * 1_000, 0, at(0));
+        var repeated = new ComparisonSchedule(DAY * 1_000, 1, at(0));
+        var waiting = new ComparisonSchedule(DAY * 1_000, 1, at(0));
+        waiting.request(at(2 * HOUR));
+        repeated.onCompared(DIFFERENT, at(3 * HOUR));
+
+        assertEquals(
+                List.of(waiting, repeated, regular, schedule),
+                Stream.of(schedule, repeated, regular, waiting)
+                        .sorted(ComparisonSchedule.ORDER)
+                        .toList());
     }
 }

@@ -8,6 +8,7 @@ import io.murmur.consensus.audit.ComparedReplicas.DifferingKey;
 import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage.Condition;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReplicaComparisonTest {
 
     private static final int KEYS = 200;
+    private static final int MANY_KEYS = 3_000;
 
     private final AskedReplicas replicas = new AskedReplicas();
     private final AskedReplicas.Replica first = replicas.all.getFirst();
@@ -120,6 +122,54 @@ final class ReplicaComparisonTest {
         last.put(5, "key5", "wrong");
         assertEquals(List.of("key5"), keysOf(compare(true)));
         assertEquals(Set.of(last.node), outvoted());
+    }
+
+    private void fillManyRows() {
+        for (int i = KEYS + 1; i <= MANY_KEYS; i++) {
+            replicas.applyAll(i, "key" + i, "v");
+        }
+    }
+
+    private ReplicaComparison compareRegularly() {
+        var comparison =
+                new ReplicaComparison(new GroupId(7), true, replicas.nodes, true, new TreeSet<>(), replicas.numbers);
+        comparison.endSoonAfterVerdict();
+        replicas.run(comparison);
+        return comparison;
+    }
+
+    private Key firstKey() {
+        return first.rows.readPage(new WantedRows(null, 1)).getFirst().key();
+    }
+
+    @Test
+    void endsEarlyOnlyIfAReplicaIsOutvoted() {
+        fillManyRows();
+        assertEquals(MANY_KEYS, compareRegularly().report().rows());
+
+        last.put(1, firstKey().toString(), "wrong");
+        ReplicaComparison comparison = compareRegularly();
+        assertTrue(comparison.report().rows() < MANY_KEYS / 2);
+        assertEquals(Set.of(last.node), comparison.repairable(replicas.nodes).keySet());
+    }
+
+    @Test
+    void repairsNobodyIfAnotherReplicaIsMarkedMeanwhile() {
+        fillManyRows();
+        last.put(1, firstKey().toString(), "wrong");
+        replicas.meanwhile = () -> first.condition = replicas.asked > 20 ? Condition.FETCHING : Condition.WHOLE;
+        ReplicaComparison comparison = compareRegularly();
+        assertEquals(Set.of(last.node), comparison.outvoted().keySet());
+        assertEquals(Set.of(), comparison.repairable(replicas.nodes).keySet());
+    }
+
+    @Test
+    void repairsNobodyIfMostReplicasAreOutvoted() {
+        first.put(4, "key4", "wrong");
+        last.put(5, "key5", "wrong");
+        ReplicaComparison comparison = compareRegularly();
+        assertEquals(Set.of(first.node, last.node), comparison.outvoted().keySet());
+        assertEquals(Set.of(), comparison.repairable(replicas.nodes).keySet());
     }
 
     @Test

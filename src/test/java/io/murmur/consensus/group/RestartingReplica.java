@@ -63,6 +63,7 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
     boolean isUp = true;
     boolean mayPatchRows = true;
     boolean mayCheckRows;
+    boolean mayWrite = true;
     boolean storesSnapshots = true;
     boolean syncsAsLeader = true;
 
@@ -156,13 +157,8 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
     /// Runs all replicas that are up for two seconds of their time.
     void settle() {
         for (int round = 0; round < ROUNDS; round++) {
-            all.stream().filter(one -> one.isUp && !one.isLate()).forEach(RestartingReplica::runBatch);
+            all.stream().filter(one -> one.isUp).forEach(RestartingReplica::runBatch);
         }
-    }
-
-    /// Makes the replicas of a large group miss some rounds. In exact lockstep, four candidates split the vote forever.
-    private boolean isLate() {
-        return nodes.size() > 3 && random.nextInt(4) == 0;
     }
 
     private void runBatch() {
@@ -192,6 +188,7 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
                 replica.applySnapshotPage(page, this);
             }
             case GroupMessage.Dispute dispute -> replica.handleDispute(received.from(), dispute, this);
+            case GroupMessage.Overruled decision -> replica.handleOverruled(decision, this);
             case GroupMessage.Answered answered -> reply = answered.reply();
             default -> {}
         }
@@ -209,6 +206,11 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
     @Override
     public boolean mayCheckRows() {
         return mayCheckRows;
+    }
+
+    @Override
+    public boolean mayWrite() {
+        return mayWrite;
     }
 
     @Override

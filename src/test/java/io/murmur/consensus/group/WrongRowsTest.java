@@ -2,12 +2,14 @@ package io.murmur.consensus.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.state.Change;
+import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
@@ -168,8 +170,92 @@ final class WrongRowsTest {
         assertNull(first.execute("APPEND", "k", "!"));
         assertTrue(first.replica.isLeader());
 
-        IntStream.range(0, SETTLES_PER_TIE).forEach(_ -> first.settle());
+        outlastTie();
         assertAllHave("right!");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5})
+    void twoFollowersThatAgreeNeverGiveWayToTheLeaderAlone(int replicas) {
+        RestartingReplica first = start(replicas);
+        spoil(0, "wrong");
+        all.subList(3, replicas).forEach(one -> one.isUp = false);
+        assertNull(first.execute("APPEND", "k", "!"));
+        outlastTie();
+        assertHaveRightRow(1, 2);
+
+        all.get(3).restart();
+        IntStream.range(0, 5).forEach(_ -> first.settle());
+        assertAllHave("right");
+    }
+
+    @Test
+    void tieBeginsOnlyWhenAMajorityHasAnswered() {
+        RestartingReplica first = start(5);
+        spoil(0, "wrong");
+        all.subList(2, 5).forEach(one -> one.isUp = false);
+        assertNull(first.execute("APPEND", "k", "!"));
+        outlastTie();
+        assertHaveRightRow(1);
+    }
+
+    @Test
+    void leaderWinsATieOfTwoAgainstTwo() {
+        RestartingReplica first = start(4);
+        spoil(2, "wrong");
+        spoil(3, "wrong");
+        assertNull(first.execute("APPEND", "k", "!"));
+        outlastTie();
+        assertAllHave("right!");
+    }
+
+    @Test
+    void followerThatDisputesAnotherRowSupportsTheLeader() {
+        RestartingReplica first = start(4);
+        first.execute("SET", "other", "right");
+        all.forEach(RestartingReplica::checkpoint);
+        spoil(1, "wrong");
+        spoil(2, "wrong");
+        all.get(3).rows.remove(Key.of("other"));
+        assertNull(first.execute("RENAME", "other", "k"));
+        outlastTie();
+        assertAllHave("right");
+        assertEquals(Reply.number(0), leader().execute("EXISTS", "other"));
+    }
+
+    private void outlastTie() {
+        IntStream.range(0, SETTLES_PER_TIE).forEach(_ -> all.getFirst().settle());
+    }
+
+    private void assertHaveRightRow(int... places) {
+        for (int place : places) {
+            RestartingReplica replica = all.get(place);
+            assertFalse(replica.replica.log().hasWrongRows());
+            assertEquals(
+                    Value.of("right"),
+                    Objects.requireNonNull(replica.rows.get(KEY))
+                            .item()
+                            .content()
+                            .value());
+        }
+    }
+
+    @Test
+    void followerDropsAWaitingEntryWithItsLeader() {
+        RestartingReplica first = start(3);
+        RestartingReplica follower = all.get(1);
+        spoil(1, "wrong");
+        all.get(2).isUp = false;
+        follower.mayWrite = false;
+        assertNull(first.execute("APPEND", "k", "!"));
+        RaftReplica log = follower.replica.log();
+        assertNotNull(log.uncheckedEntry());
+
+        follower.replica.receive(first.node(), new RaftMessage.AskVote(log.term() + 1, 0, 0, true), follower);
+        follower.mayWrite = true;
+        follower.replica.endBatch(follower);
+        assertNull(log.leader());
+        assertNull(log.uncheckedEntry());
     }
 
     @Test

@@ -260,6 +260,25 @@ class RaftReplicaTest {
     }
 
     @Test
+    void candidatesInExactLockstepElectALeader() {
+        List<TestReplica> five = TestReplica.ofOneLog(5, Safeguards.ALL);
+        five.forEach(one -> one.raft.requireLeader(false, one));
+        for (int round = 0; round < 30; round++) {
+            five.forEach(TestReplica::sync);
+            List<List<TestReplica.Sent>> inFlight =
+                    five.stream().map(one -> List.copyOf(one.sent)).toList();
+            five.forEach(one -> one.sent.clear());
+            for (int from = 0; from < five.size(); from++) {
+                for (TestReplica.Sent sent : inFlight.get(from)) {
+                    TestReplica to = five.get((int) sent.to().bits() - 1);
+                    to.raft.receive(five.get(from).node, sent.message(), to);
+                }
+            }
+        }
+        assertTrue(five.getFirst().raft.isReady());
+    }
+
+    @Test
     void votesOnceInTerm() {
         c.raft.receive(a.node, new RaftMessage.AskVote(1, 0, 0, false), c);
         c.sync();

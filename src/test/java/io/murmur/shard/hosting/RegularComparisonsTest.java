@@ -2,11 +2,13 @@ package io.murmur.shard.hosting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.consensus.audit.ComparedSurvivors;
 import io.murmur.consensus.audit.ComparisonSettings;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.shard.ThreeShards;
@@ -18,11 +20,16 @@ import io.murmur.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the repair of a row that no client writes, on three nodes with real files.
+/// Tests the repair of a row that no client writes, and the copies of replaced rows, on three nodes with real files.
 final class RegularComparisonsTest {
 
     private static final int PARTITION = 1;
@@ -44,14 +51,45 @@ final class RegularComparisonsTest {
 
             assertEquals(
                     Reply.bulk("right"), shards.ask(0, PARTITION, 1, "GET", "k").join());
-            List<Path> copies = Directories.listEntries(shards.folderOf(0).resolve(RowFiles.REPLACED));
-            assertEquals(1, copies.size());
-            try (StoredRows copy = new RocksRows(copies.getFirst(), 1 << 20, 1 << 19)) {
-                assertEquals(
-                        WRONG,
-                        Objects.requireNonNull(copy.find(new GroupId(PARTITION), KEY))
-                                .item());
-            }
+            assertEquals(WRONG, keptItem(shards));
+        }
+    }
+
+    @Test
+    void keepsTheLatestRowsOfAReplicaThatRecoverDiscards(@TempDir Path folder) throws IOException {
+        try (ThreeShards shards = new ThreeShards(folder)) {
+            // Without regular checkpoints, the row is only in memory and in the log.
+            shards.restartAll(3_600_000);
+            shards.ask(0, PARTITION, 1, "SET", "k", "right").join();
+            GroupId group = new GroupId(PARTITION);
+            NodeId node = shards.nodeAt(0);
+            Await.await(
+                    "the replicas are equal",
+                    () -> shards.compare(1, true, PARTITION).getFirst().areAllEqual());
+            var compared = new CompletableFuture<List<ComparedSurvivors>>();
+            Set<NodeId> survivors = Set.of(node, shards.nodeAt(1));
+            shards.on(
+                    1, shard -> shard.audit(audits -> audits.compareSurvivors(List.of(group), survivors, 1, compared)));
+            long generation = Objects.requireNonNull(
+                            compared.join().getFirst().earlierEnds().get(node))
+                    .generation();
+
+            var discarded = new CompletableFuture<List<Boolean>>();
+            SortedMap<GroupId, SortedMap<NodeId, Long>> generations =
+                    new TreeMap<>(Map.of(group, new TreeMap<>(Map.of(node, generation))));
+            shards.on(1, shard -> shard.audit(audits -> audits.discard(generations, discarded)));
+            assertEquals(List.of(true), discarded.join());
+            assertEquals(Item.text(Value.of("right").bytes()), keptItem(shards));
+        }
+    }
+
+    /// Returns the item in the only copy of the first node.
+    private static Item keptItem(ThreeShards shards) throws IOException {
+        List<Path> copies = Directories.listEntries(shards.folderOf(0).resolve(RowFiles.REPLACED));
+        assertEquals(1, copies.size());
+        try (StoredRows copy = new RocksRows(copies.getFirst(), 1 << 20, 1 << 19)) {
+            return Objects.requireNonNull(copy.find(new GroupId(PARTITION), KEY))
+                    .item();
         }
     }
 }

@@ -4,34 +4,88 @@ import io.murmur.consensus.group.message.GroupMessage.Dispute;
 import io.murmur.consensus.group.message.GroupMessage.RowVersion;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
-/// The latest [Dispute] of each follower, from which a leader learns that its own rows are wrong. Not thread-safe.
+/// Decides between a leader and the followers that refuse one of its entries. The leader does this, because only it
+/// knows the answers of all replicas. Not thread-safe.
 public final class Disputes {
+
+    /// How long a tie lasts before the leader wins it. This covers the restart of a replica that could break the tie.
+    /// The group cannot commit meanwhile.
+    private static final int TIE_MILLIS = 60_000;
+
+    /// What follows from a dispute.
+    public enum Outcome {
+        /// Nothing is decided, and the follower keeps refusing.
+        OPEN,
+        /// A majority has the same other version of one row.
+        LEADER_IS_WRONG,
+        /// For a long time, no other version has had more replicas than the leader's.
+        FOLLOWER_GIVES_WAY
+    }
+
+    private record Tie(Dispute dispute, long endNanos) {}
 
     private final RaftReplica raft;
     private final Map<NodeId, Dispute> latest = new TreeMap<>();
+    private final Map<NodeId, Tie> ties = new TreeMap<>();
 
     public Disputes(RaftReplica raft) {
         this.raft = raft;
     }
 
-    /// Records a dispute, and returns whether it outvotes this leader: a majority has the same other version of one
-    /// row. Followers that differ from the leader in different ways prove nothing about the leader.
-    public boolean outvotesLeader(NodeId from, Dispute dispute) {
+    /// Records a dispute, which a follower repeats whenever the entry is resent.
+    public Outcome decide(NodeId from, Dispute dispute, Now now) {
         if (!raft.isLeader() || dispute.term() != raft.term() || dispute.index() <= raft.commitIndex()) {
-            return false;
+            return Outcome.OPEN;
         }
         latest.put(from, dispute);
-        return dispute.versions().stream().anyMatch(version -> raft.isMajority(node -> holds(node, dispute, version)));
+        Map<NodeId, Dispute> refusals = new TreeMap<>(latest);
+        refusals.values().removeIf(other -> other.term() != dispute.term() || other.index() != dispute.index());
+        if (dispute.versions().stream()
+                .anyMatch(version -> raft.isMajority(node -> refusals.get(node) instanceof Dispute other
+                        && other.versions().contains(version)))) {
+            return Outcome.LEADER_IS_WRONG;
+        }
+        if (!mayLeaderWin(dispute.index(), refusals)) {
+            ties.keySet().removeAll(refusals.keySet());
+            return Outcome.OPEN;
+        }
+        Tie tie = ties.get(from);
+        if (tie == null || !tie.dispute().equals(dispute)) {
+            tie = new Tie(dispute, now.nanosAfterMillis(TIE_MILLIS));
+            ties.put(from, tie);
+        }
+        return now.hasReached(tie.endNanos()) ? Outcome.FOLLOWER_GIVES_WAY : Outcome.OPEN;
     }
 
-    private boolean holds(NodeId node, Dispute dispute, RowVersion version) {
-        Dispute other = latest.get(node);
-        return other != null
-                && other.term() == dispute.term()
-                && other.index() == dispute.index()
-                && other.versions().contains(version);
+    /// Returns whether a majority has answered, and no version of any row has more replicas than the leader's.
+    private boolean mayLeaderWin(long index, Map<NodeId, Dispute> refusals) {
+        Set<NodeId> accepting = new TreeSet<>(raft.holdersOf(index));
+        accepting.removeAll(refusals.keySet());
+        return raft.isMajority(node -> accepting.contains(node) || refusals.containsKey(node))
+                && refusals.values().stream()
+                        .flatMap(refusal -> refusal.versions().stream())
+                        .allMatch(version -> marginOf(version, refusals.values()) <= accepting.size());
+    }
+
+    /// Returns how many more of the refusing followers have this version of a row than have the leader's version.
+    private static int marginOf(RowVersion version, Collection<Dispute> refusals) {
+        int margin = 0;
+        for (Dispute refusal : refusals) {
+            if (refusal.versions().contains(version)) {
+                margin++;
+            } else if (refusal.versions().size() < Dispute.VERSIONS_MAX
+                    && refusal.versions().stream().noneMatch(other -> other.position() == version.position())) {
+                // Only a list that was not cut short shows that the other rows fit.
+                margin--;
+            }
+        }
+        return margin;
     }
 }

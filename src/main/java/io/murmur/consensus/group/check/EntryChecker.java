@@ -2,6 +2,7 @@ package io.murmur.consensus.group.check;
 
 import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.message.GroupMessage.Dispute;
+import io.murmur.consensus.group.message.GroupMessage.Overruled;
 import io.murmur.consensus.group.message.GroupMessage.RowVersion;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.patch.PatchReader;
@@ -24,10 +25,6 @@ import org.jspecify.annotations.Nullable;
 /// can use its rows as soon as it has applied that index, which the leader had committed before it sent the entry.
 public final class EntryChecker {
 
-    /// How long a follower refuses an entry for which there is no majority either way. This covers the restart of a
-    /// replica that could break the tie. The group cannot commit meanwhile.
-    static final int TIE_MILLIS = 60_000;
-
     /// What the follower has to do with an entry.
     public enum Verdict {
         ACCEPT,
@@ -35,7 +32,8 @@ public final class EntryChecker {
         WAIT,
         /// The rows differ, and the leader has been told.
         REFUSE,
-        /// The rows differ, and no majority can decide. The follower must accept the entry and replace its rows.
+        /// The rows differ, and the group has only two replicas. The follower must accept the entry and replace
+        /// its rows.
         GIVE_WAY
     }
 
@@ -45,7 +43,7 @@ public final class EntryChecker {
     /// @param differing this replica's versions of the rows that have failed their checks
     private record Progress(long index, long term, List<RowCheck> remaining, List<RowVersion> differing) {}
 
-    private record Refusal(long index, long term, long giveWayNanos) {}
+    private record Refusal(long index, long term) {}
 
     private final RaftReplica raft;
     private final Rows rows;
@@ -98,18 +96,15 @@ public final class EntryChecker {
     }
 
     private Verdict dispute(LogEntry entry, List<RowVersion> differing, GroupStep step) {
-        if (refusal == null || !hasRefused(entry)) {
-            refusal = new Refusal(entry.index(), entry.term(), step.now().nanosAfterMillis(TIE_MILLIS));
-        }
-        var leader = Objects.requireNonNull(raft.leader());
-        if (!raft.isMajority(node -> !node.equals(leader)) || step.now().hasReached(refusal.giveWayNanos())) {
+        if (raft.replicaCount() <= 2) {
             return Verdict.GIVE_WAY;
         }
+        refusal = new Refusal(entry.index(), entry.term());
         List<RowVersion> first = differing.stream()
                 .sorted(Comparator.comparingInt(RowVersion::position))
                 .limit(Dispute.VERSIONS_MAX)
                 .toList();
-        step.send(leader, new Dispute(raft.term(), entry.index(), first));
+        step.send(Objects.requireNonNull(raft.leader()), new Dispute(raft.term(), entry.index(), first));
         return Verdict.REFUSE;
     }
 
@@ -133,6 +128,11 @@ public final class EntryChecker {
     /// Returns whether this replica has refused an entry. If that entry is committed, a majority has outvoted it.
     public boolean hasRefused(LogEntry entry) {
         return refusal != null && refusal.index() == entry.index() && refusal.term() == entry.term();
+    }
+
+    /// Returns whether the current leader's decision concerns the entry that this replica refuses.
+    public boolean mustGiveWay(Overruled decision) {
+        return refusal != null && refusal.index() == decision.index() && decision.term() == raft.term();
     }
 
     /// Forgets all findings, because the rows are being replaced.

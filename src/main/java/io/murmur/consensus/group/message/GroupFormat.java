@@ -56,6 +56,7 @@ public final class GroupFormat {
     private static final int EARLY_REPLY = 23;
     private static final int DISPUTE = 171;
     private static final int OUTVOTED = 172;
+    private static final int OVERRULED = 173;
 
     // Flag bits of Submit and Declined.
     private static final int MAY_HAVE_RUN = 1;
@@ -111,6 +112,8 @@ public final class GroupFormat {
                 out.u8(DISPUTE).varint(term).varint(index).varint(versions.size());
                 versions.forEach(version -> out.varint(version.position()).i32(version.checksum()));
             }
+            case GroupMessage.Overruled(var term, var index) ->
+                out.u8(OVERRULED).varint(term).varint(index);
             case GroupMessage.Outvoted(var applied) -> out.u8(OUTVOTED).varint(applied);
             case AskLeader() -> out.u8(ASK_LEADER);
             case KnownLeader(var leader) -> out.u8(KNOWN_LEADER).i64(leader.bits());
@@ -297,6 +300,7 @@ public final class GroupFormat {
             case EARLY_REPLY -> readEarlyReply(in);
             case DISPUTE ->
                 new GroupMessage.Dispute(in.varint(), in.varint(), StepFormat.readList(in, GroupFormat::readVersion));
+            case OVERRULED -> new GroupMessage.Overruled(in.varint(), in.varint());
             case OUTVOTED -> new GroupMessage.Outvoted(in.varint());
             case ASK_LEADER -> new AskLeader();
             case KNOWN_LEADER -> new KnownLeader(new NodeId(in.i64()));

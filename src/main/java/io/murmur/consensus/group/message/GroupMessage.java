@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// | transferring a snapshot | [AskRows] | [Page] |
 /// | comparing replicas | [AskDigests], [AskHeld] | [Digests], [Held] |
 ///
-/// [Woken], [Announced], [InDoubt], [Dispute] and [Outvoted] are notifications, and have no reply.
+/// [Woken], [Announced], [InDoubt], [Dispute], [Overruled] and [Outvoted] are notifications, and have no reply.
 public sealed interface GroupMessage extends Message {
 
     /// Identifies one attempt to execute a command.
@@ -244,6 +244,9 @@ public sealed interface GroupMessage extends Message {
     ///
     /// @param position the place of the row's check in the entry
     record RowVersion(int position, int checksum) {}
+
+    /// Tells a follower to give way, because the leader has won a tie about the entry of its [Dispute].
+    record Overruled(long term, long index) implements GroupMessage {}
 
     /// Tells a replica that a majority has another version of one of its rows.
     ///

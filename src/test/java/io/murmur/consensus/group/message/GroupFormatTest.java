@@ -45,6 +45,7 @@ final class GroupFormatTest {
         assertFormat(
                 "ab060a01" + "020000002a",
                 new GroupMessage.Dispute(6, 10, List.of(new GroupMessage.RowVersion(2, 42))));
+        assertFormat("ad060a", new GroupMessage.Overruled(6, 10));
         assertFormat("ac0a", new GroupMessage.Outvoted(10));
     }
 
