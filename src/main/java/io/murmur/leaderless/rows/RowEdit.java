@@ -188,6 +188,9 @@ public final class RowEdit {
     ///
     /// @param past the history that a write of the whole key supersedes
     public void apply(Mutation write, CausalPast past) {
+        if (write instanceof AddFractionToElement increment) {
+            endHiddenCounts(increment);
+        }
         if (!(write instanceof WriteContent content)) {
             change((ElementRule) write, write instanceof PutElements put ? put.expiresAt() : Lifetime.KEPT);
             return;
@@ -206,6 +209,32 @@ public final class RowEdit {
         change(new PutElements(elements.type(), entries), content.end());
         if (!content.fieldExpiries().isEmpty()) {
             change(new ExpireFields(new TreeMap<>(content.fieldExpiries())), content.end());
+        }
+    }
+
+    /// Removes the whole increments that a field's value hides, from the head and from the row. They would show beside
+    /// a fractional one. If the increment subtracted them instead, two concurrent ones would do that twice.
+    private void endHiddenCounts(AddFractionToElement increment) {
+        ElementState state = statesOf(increment).getFirst();
+        long wallMillis = terms.wallMillis();
+        if (!increment.hidesCountsIn(state.forReaders(), wallMillis)) {
+            return;
+        }
+        StoredObject head = head();
+        if (head.siblings().stream().anyMatch(increment.countsIn(head, wallMillis))) {
+            draft.change(owner, 1, event -> increment.endCounts(head, event, terms));
+        }
+        StoredObject row = state.row();
+        if (row.siblings().stream().anyMatch(increment.countsIn(row, wallMillis))) {
+            Key key = rowKeyOf(state);
+            List<Sibling> spared = sparedIn(key, row, false);
+            expiredIn(key, row)
+                    .filter(event -> !spared.contains(event))
+                    .toList()
+                    .forEach(spared::add);
+            long firstCounter = draft.lastCounter() + 1;
+            draft.change(key, 1, event -> withSpared(increment.endCounts(row, event, terms), row, spared));
+            mark(new RemoveElements(increment.type(), increment.names()), firstCounter, Lifetime.KEPT);
         }
     }
 
@@ -401,7 +430,8 @@ public final class RowEdit {
             return new AddFractionToElement(
                     increment.type(),
                     increment.name(),
-                    amount.add(Objects.requireNonNullElse(numberIn(List.of(object), increment), BigDecimal.ZERO)));
+                    amount.add(Objects.requireNonNullElse(numberIn(List.of(object), increment), BigDecimal.ZERO)),
+                    true);
         }
         return change instanceof AddToElement increment ? increment : new RemoveElements(change.type(), names);
     }

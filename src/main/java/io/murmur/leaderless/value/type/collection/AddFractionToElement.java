@@ -15,14 +15,20 @@ import io.murmur.machine.Value;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Adds a fraction to a hash field or a score (`HINCRBYFLOAT`, `ZINCRBY`). As for a whole key, the increment is the
 /// difference between the command's result and the number that it has read.
 ///
 /// @param result the number that the command has computed
-public record AddFractionToElement(KeyType type, Value name, BigDecimal result)
+/// @param isPart whether the object may hold only some events of the element. It cannot tell then whether its counts
+///     are hidden, so the caller must have [ended][#endCounts] those
+public record AddFractionToElement(KeyType type, Value name, BigDecimal result, boolean isPart)
         implements Mutation.Recorded, ElementRule {
+    public AddFractionToElement(KeyType type, Value name, BigDecimal result) {
+        this(type, name, result, false);
+    }
 
     private Element element() {
         return new Element(type, name);
@@ -48,7 +54,26 @@ public record AddFractionToElement(KeyType type, Value name, BigDecimal result)
     /// Returns whether the change supersedes all counts of the field, because its value hides them. They would show
     /// beside a fractional count.
     boolean endsCountsIn(StoredObject current, long wallMillis) {
-        return CollectionView.valueHidingCounts(current, element(), wallMillis) != null;
+        return !isPart && hidesCountsIn(List.of(current), wallMillis);
+    }
+
+    /// Returns whether the field's value hides its counts, if its events are spread over these objects.
+    public boolean hidesCountsIn(List<StoredObject> objects, long wallMillis) {
+        return CollectionView.valueHidingCounts(objects, element(), wallMillis) != null;
+    }
+
+    /// Selects the counts of the field that have not expired.
+    public Predicate<Sibling> countsIn(StoredObject object, long wallMillis) {
+        return event -> event.elementTotal() != null
+                && element().equals(event.element())
+                && object.expiryTimeOf(event) > wallMillis;
+    }
+
+    /// Removes the counts of the field, and keeps its value and its lifetime.
+    public StoredObject endCounts(StoredObject object, NewEvents event, Terms terms) {
+        List<Sibling> removal = new RemoveElements(type, names()).createSiblings(object, event, terms);
+        return terms.merge()
+                .applyElementChange(object, countsIn(object, terms.wallMillis()).or(Sibling::isRemoval), removal);
     }
 
     /// Returns true only for the previous running total of the same writer.
@@ -60,7 +85,7 @@ public record AddFractionToElement(KeyType type, Value name, BigDecimal result)
     @Override
     public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
         long wallMillis = terms.wallMillis();
-        Sibling hiding = CollectionView.valueHidingCounts(current, element(), wallMillis);
+        Sibling hiding = isPart ? null : CollectionView.valueHidingCounts(List.of(current), element(), wallMillis);
         BigDecimal previous = Objects.requireNonNullElse(
                 hiding != null
                         ? Decimals.parse(hiding.value())

@@ -89,9 +89,9 @@ public final class CollectionView {
     }
 
     /// Returns the value of a field if it hides whole increments, and otherwise null.
-    static @Nullable Sibling valueHidingCounts(StoredObject object, Element target, long wallMillis) {
+    static @Nullable Sibling valueHidingCounts(List<StoredObject> objects, Element target, long wallMillis) {
         ElementSum sums = new ElementSum(target);
-        Sibling base = collect(List.of(object), target, wallMillis, sums);
+        Sibling base = collect(objects, target, wallMillis, sums);
         return sums.isHiddenBy(base) ? base : null;
     }
 
