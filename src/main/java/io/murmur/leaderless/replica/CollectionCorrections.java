@@ -201,7 +201,8 @@ final class CollectionCorrections {
                 Attempt.GENERAL,
                 CausalPast.EMPTY,
                 now.wallMillis(),
-                context.derivesExpiry());
+                context.derivesExpiry(),
+                context.expiredSpansMax());
         new DotAssignment(draft, context.namespaces())
                 .recordRow(
                         new RowChange(partition, key, collection.objectOf(key), change.apply(event, terms)),
@@ -248,9 +249,7 @@ final class CollectionCorrections {
         ClusterState cluster = context.batch().cluster();
         return PurgeRule.hasEnded(stage.dot().actor(), cluster)
                 && local.spools().all().stream().allMatch(spool -> spool.state() == Spool.State.MERGED)
-                && context.batch().features().has(Feature.STAGE_VOTES)
-                && cluster.linked().all().stream()
-                        .allMatch(linked -> Feature.STAGE_VOTES.isAvailableAt(linked.level()));
+                && context.isEverywhere(Feature.STAGE_VOTES);
     }
 
     private boolean haveAllVoted(StoredObject head, Sibling stage) {

@@ -66,7 +66,8 @@ final class CreateEventStep {
                 request.attempt(),
                 past,
                 now.wallMillis(),
-                context.derivesExpiry());
+                context.derivesExpiry(),
+                context.expiredSpansMax());
         Mutation mutation = request.mutation();
         Refusal refusal = refusalOf(replica, request, past);
         if (refusal == null && mutation.replacesKey() && context.missesCopies(current, past)) {

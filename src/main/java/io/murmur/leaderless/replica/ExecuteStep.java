@@ -15,6 +15,7 @@ import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.ConversionMark;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Addition;
 import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.CopiedPage;
 import io.murmur.leaderless.value.change.Mutation;
@@ -85,6 +86,21 @@ final class ExecuteStep {
 
         boolean derivesExpiry() {
             return batch.features().has(Feature.DERIVED_EXPIRY);
+        }
+
+        /// Release 0.7 shows the wrong rows of a writer that has more than two spans.
+        int expiredSpansMax() {
+            return isEverywhere(Feature.SPANS_OF_LIVES) ? Addition.EXPIRED_LIVES_MAX : 1;
+        }
+
+        /// Returns whether all members and all linked regions support a feature.
+        boolean isEverywhere(Feature feature) {
+            for (var linked : batch.cluster().linked().all()) {
+                if (!feature.isAvailableAt(linked.level())) {
+                    return false;
+                }
+            }
+            return batch.features().has(feature);
         }
     }
 

@@ -351,7 +351,8 @@ final class WriteDraft implements RowEdit.Draft {
                 attempt,
                 past,
                 context.now().wallMillis(),
-                context.derivesExpiry());
+                context.derivesExpiry(),
+                context.expiredSpansMax());
     }
 
     void discard() {

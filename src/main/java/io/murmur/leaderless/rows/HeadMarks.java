@@ -33,7 +33,7 @@ public final class HeadMarks {
     private HeadMarks() {}
 
     /// Replaces the writer's [RowSpan] after the writer has added to rows. An expired span stays beside the new
-    /// one, because another replica may have renewed it. Beyond [Addition#EXPIRED_LIVES_MAX] such spans, the last
+    /// one, because another replica may have renewed it. Beyond [Terms#expiredSpansMax] such spans, the last
     /// one also represents the rows of all later spans that have expired.
     ///
     /// @param added the new span, whose `since` is the first counter that this write has used for a row
@@ -50,7 +50,7 @@ public final class HeadMarks {
                 : own.size() > 1 && own.getLast().part() instanceof RowSpan later
                         ? later.since()
                         : RowSpan.deletedUpTo(head, terms.self()) + 1;
-        boolean keepsLast = !continues && own.size() <= Addition.EXPIRED_LIVES_MAX && keepsExpiredRows(terms);
+        boolean keepsLast = !continues && own.size() <= terms.expiredSpansMax() && keepsExpiredRows(terms);
         // The key has the type of the collection, so its plain values and deletes are hidden. They are removed
         // together, because removing only a delete could make a value visible again.
         boolean hasDelete = head.siblings().stream().anyMatch(Sibling::isDelete);
@@ -79,7 +79,9 @@ public final class HeadMarks {
         Sibling span = last != null && head.keyExpiryTimeOf(last) > terms.wallMillis()
                 ? new Sibling(event.first(), last.hybridTime(), terms.operation(), null, last.expiry(), last.part())
                 : markOf(head, added, null, event, terms);
-        boolean keepsLast = own.size() == 1 && head.keyExpiryTimeOf(own.getFirst()) <= terms.wallMillis();
+        boolean keepsLast = last != null
+                && own.size() <= terms.expiredSpansMax()
+                && head.keyExpiryTimeOf(last) <= terms.wallMillis();
         return terms.merge().applyElementChange(head, sibling -> !keepsLast && sibling.equals(last), List.of(span));
     }
 

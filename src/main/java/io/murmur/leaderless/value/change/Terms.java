@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param past the causal history that the write has seen. The change may supersede only events of this history
 /// @param wallMillis the time that decides whether a value has expired
 /// @param derivesExpiry whether all members derive expiry times by the rules of [io.murmur.leaderless.value.Deadlines]
+/// @param expiredSpansMax how many expired [io.murmur.leaderless.value.RowSpan]s a writer may keep beside a new one
 public record Terms(
         Rules rules,
         ConflictRule conflict,
@@ -28,7 +29,8 @@ public record Terms(
         Attempt attempt,
         CausalPast past,
         long wallMillis,
-        boolean derivesExpiry) {
+        boolean derivesExpiry,
+        int expiredSpansMax) {
 
     /// Creates the terms in a cluster whose members all run this version.
     public Terms(
@@ -39,7 +41,7 @@ public record Terms(
             Attempt attempt,
             CausalPast past,
             long wallMillis) {
-        this(rules, conflict, self, operation, attempt, past, wallMillis, true);
+        this(rules, conflict, self, operation, attempt, past, wallMillis, true, Addition.EXPIRED_LIVES_MAX);
     }
 
     /// The settings that apply to all changes.
@@ -59,7 +61,7 @@ public record Terms(
 
     /// Returns the same terms at another time.
     public Terms at(long otherMillis) {
-        return new Terms(rules, conflict, self, operation, attempt, past, otherMillis, derivesExpiry);
+        return new Terms(rules, conflict, self, operation, attempt, past, otherMillis, derivesExpiry, expiredSpansMax);
     }
 
     /// Returns whether readers see that the key exists.
