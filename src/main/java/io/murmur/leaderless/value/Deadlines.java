@@ -151,7 +151,7 @@ public final class Deadlines {
     }
 
     /// Adds the renewals that came too late for the deadlines before their series, but found the value alive because
-    /// of a concurrent series that began later.
+    /// of a concurrent series that began later. That series can since have joined their own, and taken its start.
     private void addLateRenewals(Subject value, List<Deadline> applying) {
         for (Deadline next : deadlines) {
             long renewedMillis = next.event.sinceMillis();
@@ -160,7 +160,7 @@ public final class Deadlines {
                     && reaches(next, value)
                     && !wasReplacedBefore(next, value)
                     && applying.stream()
-                            .anyMatch(other -> other.sinceMillis > next.sinceMillis
+                            .anyMatch(other -> other.sinceMillis >= next.sinceMillis
                                     && other.sinceMillis <= renewedMillis
                                     && other.atMillis > renewedMillis
                                     && !next.replaces(other)

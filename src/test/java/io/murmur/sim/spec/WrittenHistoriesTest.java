@@ -86,6 +86,19 @@ class WrittenHistoriesTest {
     }
 
     @Test
+    void renewalReachesAnAdditionWhoseSeriesHasJoinedItsOwn() {
+        assertReads("set {a=, b=, c=} until 9500", NO_ROWS, """
+            10 n0 SADD c
+            20 n1 SADD a; 30 n1 PEXPIREAT 100
+            110 n1 SADD a b; 120 n1 PEXPIREAT 9000; 130 exchange 1 2
+            140 n0 PEXPIREAT 9200
+            150 n2 PEXPIREAT 9500
+            160 exchange 0 1; 170 n1 PEXPIREAT 300
+            180 exchange 0 1 2; 310 n2 read\
+            """);
+    }
+
+    @Test
     void sumExpiresIfOnlyADeletedSetHadKeptItAlive() {
         assertReads("string 2 until 900", NO_ROWS, """
             10 n1 INCRBY 1
