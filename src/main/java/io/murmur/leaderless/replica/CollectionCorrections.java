@@ -21,6 +21,7 @@ import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StageVote;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Addition;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
@@ -35,6 +36,7 @@ import io.murmur.machine.Safeguard;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the events that a replica adds to a [LargeCollection] without a command.
@@ -73,27 +75,55 @@ final class CollectionCorrections {
         return endEmptySpans() && isCorrect;
     }
 
-    /// Removes the spans without values from which readers would derive a wrong expiry time of the key. Returns false
-    /// if that must be tried again.
+    /// Ends the spans from which readers would derive a wrong expiry time of the key, because they outlast their
+    /// values. Returns false if that must be tried again.
     private boolean endEmptySpans() {
         if (!collection.isReplica() || !context.rules().safeguards().has(Safeguard.END_EMPTY_SPANS)) {
             return true;
         }
         try {
-            return HeadMarks.outlastingSpans(collection.head(), context.now().wallMillis()).stream()
-                    .allMatch(this::endIfEmpty);
+            return outlastingSpans().allMatch(this::endIfEmpty) && noteEndOfHiddenHash();
         } catch (RowStore.Damaged _) {
             // The restore of the row brings the collection here again.
             return true;
         }
     }
 
+    private Stream<Sibling> outlastingSpans() {
+        StoredObject head = collection.head();
+        List<Sibling> spans = HeadMarks.outlastingSpans(head, context.now().wallMillis());
+        return spans.stream()
+                .filter(_ -> RowStage.allIn(head).isEmpty()
+                        && ConversionMark.allIn(head).isEmpty());
+    }
+
+    /// Notes when the last field of a hash expires while another type hides it. A head has room for only one such time.
+    private boolean noteEndOfHiddenHash() {
+        StoredObject head = collection.head();
+        long notedMillis = outlastingSpans()
+                .filter(span -> Addition.typeOf(span) == KeyType.HASH)
+                .mapToLong(head::fieldExpiryTimeOf)
+                .max()
+                .orElse(0);
+        boolean isNeeded = local.type() != KeyType.HASH
+                && notedMillis > context.now().wallMillis()
+                && head.rowSpans().stream()
+                        .allMatch(span ->
+                                Addition.typeOf(span) == KeyType.HASH || head.fieldExpiryTimeOf(span) == Expiry.NEVER);
+        long endsAt = isNeeded ? local.hiddenHashEndsAt(collection) : Expiry.NEVER;
+        if (endsAt >= notedMillis) {
+            return true;
+        } else if (!mayCorrect(head)) {
+            return false;
+        }
+        var note = new RowNote(KeyType.HASH, head.statedBytes(), endsAt, head.context());
+        createEvent(collection.owner(), (event, terms) -> HeadMarks.note(head, note, event, terms));
+        return true;
+    }
+
     private boolean endIfEmpty(Sibling span) {
         StoredObject head = collection.head();
-        if (!head.holds(span.dot())
-                || !RowStage.allIn(head).isEmpty()
-                || !ConversionMark.allIn(head).isEmpty()
-                || local.hasUndeletedValues(head, span.dot().actor())) {
+        if (!head.holds(span.dot()) || local.hasUndeletedValues(head, span.dot().actor())) {
             return true;
         } else if (!mayCorrect(head)) {
             return false;

@@ -11,6 +11,7 @@ import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.change.Addition;
 import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -22,6 +23,7 @@ import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,8 @@ import org.jspecify.annotations.Nullable;
 public final class LocalCollection {
     /// The bytes of a value that count as one row of work.
     static final int BYTES_PER_ROW = 2048;
+
+    private static final int HIDDEN_EVENTS_MAX = 2048;
 
     /// The objects of the collection, including the changes of the batch.
     public interface Source {
@@ -551,6 +555,26 @@ public final class LocalCollection {
         } catch (RowStore.Damaged _) {
             return Expiry.NEVER;
         }
+    }
+
+    /// Like [#endsAt], but for the rows of a hash that has no tree, because a value of another type hides it. Returns
+    /// [Expiry#NEVER] if that would take more than `HIDDEN_EVENTS_MAX` reads.
+    public long hiddenHashEndsAt(Source source) {
+        StoredObject head = source.objectOf(owner);
+        Collection<Key> keys = index.values(ElementRows.deletedIn(head), head.context(), HIDDEN_EVENTS_MAX + 1)
+                .values();
+        if (keys.size() > HIDDEN_EVENTS_MAX) {
+            return Expiry.NEVER;
+        }
+        long latest = 0;
+        for (Iterator<Key> next = keys.iterator(); next.hasNext() && latest != Expiry.NEVER; ) {
+            StoredObject row = filter.apply(source.objectOf(next.next()));
+            latest = row.siblings().stream()
+                    .filter(value -> value.isValue() && Addition.typeOf(value) == KeyType.HASH)
+                    .mapToLong(row::fieldExpiryTimeOf)
+                    .reduce(latest, Math::max);
+        }
+        return latest;
     }
 
     EventIndex index() {

@@ -30,6 +30,26 @@ class WrittenHistoriesTest {
     }
 
     @Test
+    void expiredFieldsOfAHiddenHashDoNotHideTheExpiryTime() {
+        assertReads("string 900 until 900", ROWS, """
+            10 n0 HSET 1 a b; 20 exchange 0 2
+            30 n0 HPEXPIREAT 100 a; 40 n2 HPEXPIREAT 100 b
+            50 n1 SET_PXAT 900
+            60 exchange 0 1 2; 110 n1 read\
+            """);
+    }
+
+    @Test
+    void lifetimesOfReplacedFieldsDoNotHideTheExpiryTime() {
+        assertReads("string 900 until 900", ROWS, """
+            10 n1 HSET 1 a b; 20 exchange 0 1 2
+            30 n1 HPEXPIREAT 500 a b
+            40 n0 SET_PXAT 900
+            50 exchange 0 1 2; 60 n0 read\
+            """);
+    }
+
+    @Test
     void renewalKeepsTheRowsOfASecondLifeOfTheKey() {
         assertReads("set {c=, d=, e=, f=} until 9000", ROWS, """
             10 n0 SADD a b; 20 n0 PEXPIREAT 100
