@@ -202,7 +202,8 @@ public final class Deadlines {
         if (wasSeen && view.showed(value.madeMillis, value.firstDot)) {
             return true;
         } else if (earlier.isEmpty()) {
-            return !wasSeen && value.ownMillis > deadline.sinceMillis;
+            // A value that the writer took for expired has lost that deadline since. It must not stay forever.
+            return wasSeen ? value.ownMillis == Expiry.NEVER : value.ownMillis > deadline.sinceMillis;
         }
         // If the writer took the value for expired, only a renewal that it had missed can have kept it alive.
         return earlier.stream()

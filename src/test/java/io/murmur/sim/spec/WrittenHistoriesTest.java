@@ -119,6 +119,17 @@ class WrittenHistoriesTest {
     }
 
     @Test
+    void restOfAnExpiredSumStaysExpiredWhenItsDeadlineIsForgotten() {
+        assertReads("none", NO_ROWS, """
+            10 n0 INCRBY 2; 20 n0 PEXPIREAT 100; 30 exchange 0 1
+            40 n0 INCRBY 8
+            110 n1 INCRBY 32; 120 n1 PEXPIREAT 200
+            210 n1 INCRBY 128; 220 n1 DEL
+            230 exchange 0 1; 240 n1 read\
+            """);
+    }
+
+    @Test
     void sumExpiresIfOnlyADeletedSetHadKeptItAlive() {
         assertReads("string 2 until 900", NO_ROWS, """
             10 n1 INCRBY 1
