@@ -161,7 +161,7 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
                 deadline,
                 replica.shown(),
                 expired,
-                replica.lifetimes().deadlinesOf(replica.shown()),
+                replica.deadlinesInUse(),
                 replica.lifetimes().seriesMillisAt(step.millis()));
     }
 }

@@ -212,7 +212,6 @@ final class Lifetimes {
     /// Returns the deadlines of the key that apply to some of the data.
     List<Event.Deadline> deadlinesOf(List<Datum> data) {
         return data.stream()
-                .filter(datum -> !datum.isRows())
                 .flatMap(datum -> ofKey.getOrDefault(datum.unit(), List.of()).stream())
                 .distinct()
                 .toList();

@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class Replica {
     private final List<Datum> data = new ArrayList<>();
     private final List<Datum> shown = new ArrayList<>();
+
+    /// The shown values, and the rows from which some of them have their time.
+    private final List<Datum> timing = new ArrayList<>();
+
     private final Lifetimes lifetimes;
     private final View view;
 
@@ -32,9 +36,11 @@ final class Replica {
         lifetimes = new Lifetimes(events, data, choices);
         long expiresAt = 0;
         for (Datum datum : data) {
-            long keyTime = keyTimeOf(datum, events, millis, choices);
+            Datum timed = sourceOfTime(datum, events, millis, choices);
+            long keyTime = lifetimes.keyTimeOf(timed);
             if (Math.min(keyTime, lifetimes.fieldTimeOf(datum)) > millis) {
                 shown.add(datum);
+                timing.addAll(datum.isRows() ? List.of() : List.of(datum, timed));
                 expiresAt = datum.isRows() ? expiresAt : Math.max(expiresAt, keyTime);
             }
         }
@@ -52,6 +58,11 @@ final class Replica {
         return shown;
     }
 
+    /// Returns the deadlines of the key that apply to the shown values.
+    List<Event.Deadline> deadlinesInUse() {
+        return lifetimes.deadlinesOf(timing);
+    }
+
     Lifetimes lifetimes() {
         return lifetimes;
     }
@@ -60,21 +71,27 @@ final class Replica {
         return view;
     }
 
-    private long keyTimeOf(Datum datum, List<Event> events, long millis, Choices choices) {
-        long own = lifetimes.keyTimeOf(datum);
+    /// Returns the datum itself, or the rows with which it expires.
+    private Datum sourceOfTime(Datum datum, List<Event> events, long millis, Choices choices) {
         Datum rows = datum.isRows() ? null : rowsOf(datum, events);
-        long ofRows = rows == null ? own : lifetimes.keyTimeOf(rows);
-        long ofEarlierRows = rows == null ? own : latestTimeOfEarlier(rows, events);
-        if (ofEarlierRows > Math.max(millis, Math.max(own, ofRows)) && choices.deviates(Choices.Corner.RENEWED_ROWS)) {
-            return ofEarlierRows;
+        if (rows == null) {
+            return datum;
+        }
+        long own = lifetimes.keyTimeOf(datum);
+        long ofRows = lifetimes.keyTimeOf(rows);
+        Datum earlier = longestOfEarlier(rows, events);
+        if (earlier != null
+                && lifetimes.keyTimeOf(earlier) > Math.max(millis, Math.max(own, ofRows))
+                && choices.deviates(Choices.Corner.RENEWED_ROWS)) {
+            return earlier;
         }
         boolean differs = ofRows != own && Math.max(own, ofRows) > millis;
-        return differs && choices.deviates(Choices.Corner.ROWS_OF_WRITER) ? ofRows : own;
+        return differs && choices.deviates(Choices.Corner.ROWS_OF_WRITER) ? rows : datum;
     }
 
-    /// Returns the latest time of the earlier rows of the same writer. Those that had expired when it added `rows`
+    /// Returns the earlier rows of the same writer that live longest. Those that had expired when it added `rows`
     /// count only if it has added more rows after `rows` had expired too.
-    private long latestTimeOfEarlier(Datum rows, List<Event> events) {
+    private @Nullable Datum longestOfEarlier(Datum rows, List<Event> events) {
         boolean isBetweenOthers = events.stream()
                 .anyMatch(event -> event.step().replica() == rows.step().replica()
                         && event.expired().contains(rows)
@@ -86,9 +103,8 @@ final class Replica {
                 .filter(earlier -> earlier.isRows()
                         && earlier.step().replica() == rows.step().replica()
                         && data.contains(earlier))
-                .mapToLong(lifetimes::keyTimeOf)
-                .max()
-                .orElse(0);
+                .max(Comparator.comparingLong(lifetimes::keyTimeOf))
+                .orElse(null);
     }
 
     /// Returns the datum that stands for the latest addition of the writer at which `datum` was still shown.

@@ -83,6 +83,16 @@ class WrittenHistoriesTest {
     }
 
     @Test
+    void additionKeepsTheRenewalOfTheRowsThatItJoins() {
+        assertReads("set {a=, b=, c=} until 9000", ROWS, """
+            10 n0 SADD b c; 20 exchange 0 1
+            30 n0 SADD b c; 40 n0 PEXPIREAT 100
+            110 n1 PEXPIREAT 9000; 120 exchange 0 1
+            130 n0 SADD a b; 140 n0 read\
+            """);
+    }
+
+    @Test
     void additionDoesNotGetARenewalThatCameTooLateForAllOthers() {
         assertReads("set {b=, c=} until 8000", NO_ROWS, """
             10 n2 SADD b; 20 exchange 0 1 2
