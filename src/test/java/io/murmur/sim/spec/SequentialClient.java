@@ -70,7 +70,9 @@ final class SequentialClient {
         } else if (answer.replies() == null) {
             findings.count("G11.refused");
         } else {
-            boolean mayMiscount = isOutdated && cluster.shape().isLossy() && route == Connection.Route.PLAIN;
+            boolean mayBeFast = route == Connection.Route.PLAIN
+                    && (first.verb() == Verb.DEL || !cluster.world().readsBeforeWrite());
+            boolean mayMiscount = isOutdated && cluster.shape().isLossy() && mayBeFast;
             Predicate<List<String>> isAllowed = expected -> expected.equals(answer.texts())
                     || (mayMiscount && countsRemoved(first.verb(), expected.getFirst(), answer.toString()));
             findings.check("G11", key, specification.write(commands, startMillis, now(), isAllowed));
