@@ -204,6 +204,9 @@ public final class Deadlines {
         } else if (earlier.isEmpty()) {
             // A value that the writer took for expired has lost that deadline since. It must not stay forever.
             return wasSeen ? value.ownMillis == Expiry.NEVER : value.ownMillis > deadline.sinceMillis;
+        } else if (value.part == null) {
+            // Only additions get a deadline whose replica did not show them.
+            return false;
         }
         // If the writer took the value for expired, only a renewal that it had missed can have kept it alive.
         return earlier.stream()

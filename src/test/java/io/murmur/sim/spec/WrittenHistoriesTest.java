@@ -140,6 +140,16 @@ class WrittenHistoriesTest {
     }
 
     @Test
+    void renewalDoesNotKeepASetValueThatHadExpiredAtItsReplica() {
+        assertReads("string 2 until 9000", NO_ROWS, """
+            10 n2 SET 50; 20 exchange 1 2
+            30 n2 PEXPIREAT 100; 40 n1 PEXPIREAT 200
+            110 n2 INCRBY 2; 120 n2 PEXPIREAT 9000
+            210 exchange 1 2; 220 n1 read\
+            """);
+    }
+
+    @Test
     void sumExpiresIfOnlyADeletedSetHadKeptItAlive() {
         assertReads("string 2 until 900", NO_ROWS, """
             10 n1 INCRBY 1
