@@ -78,7 +78,7 @@ enum LeaderlessSeeds {
             "AdditionsAreCounted.answers", 71L,
             "AdditionsAreCounted.gone", 71L,
             "AdditionsAreCounted.refusals", 71L,
-            "ElementsMatchWrites.replaced", 55L,
+            "ElementsMatchWrites.replaced", 91L,
             "RefusedMeansNotExecuted.takenBack", 149L,
             "ElementsMatchWrites.answers", 2L,
             "RepliesMatchSerialOrder.changes", 7L,
@@ -123,7 +123,8 @@ enum LeaderlessSeeds {
 
     private static Verdicts runAll(Seeds seeds, LongFunction<Simulation.Result> simulation) {
         var judged = new Verdicts();
-        LongStream.concat(seeds.stream(), World.halfWithRuns(seeds))
+        LongStream.concat(
+                        LongStream.concat(seeds.stream(), World.halfWithRuns(seeds)), World.someWithLateRetries(seeds))
                 .distinct()
                 .map(seed -> World.mostlyReadingFirst(seeds, seed))
                 .boxed()

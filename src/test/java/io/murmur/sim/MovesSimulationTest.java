@@ -81,6 +81,7 @@ class MovesSimulationTest {
                 () -> PinnedSeed.assertNeeds(
                         off,
                         seed,
-                        (tried, safeguards) -> kind.run(tried, safeguards).violations()));
+                        (tried, safeguards) ->
+                                kind.run(tried, PinnedSeed.byClock(safeguards)).violations()));
     }
 }

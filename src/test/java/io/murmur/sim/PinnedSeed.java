@@ -19,6 +19,12 @@ public final class PinnedSeed {
 
     private PinnedSeed() {}
 
+    /// Returns the safeguards for a pinned seed whose schedule the copy of operation ids would change. Filled replicas
+    /// then estimate the ids by their clocks.
+    static Safeguards byClock(Safeguards safeguards) {
+        return SimCluster.without(Safeguard.COPY_OPERATIONS, safeguards);
+    }
+
     public static void assertReaches(String situation, long seed, LongPredicate reaches) {
         if (reaches.test(seed)) {
             return;

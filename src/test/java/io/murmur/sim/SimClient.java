@@ -1,5 +1,6 @@
 package io.murmur.sim;
 
+import io.murmur.machine.Safeguard;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.hyperloglog.HyperLogLog;
 import io.murmur.encoding.hyperloglog.RedisForm;
@@ -65,7 +66,7 @@ final class SimClient {
         this.random = cluster.world().stream();
         this.left = cluster.options().operationsPerClient();
         this.clockOffsetMillis =
-                cluster.copiesAllOperations() ? CLOCK_OFFSETS_MILLIS[random.nextInt(CLOCK_OFFSETS_MILLIS.length)] : 0;
+                cluster.world().retriesLate() && cluster.copiesAllOperations() ? CLOCK_OFFSETS_MILLIS[random.nextInt(CLOCK_OFFSETS_MILLIS.length)] : 0;
     }
 
     private OperationId nextId() {
@@ -512,13 +513,18 @@ final class SimClient {
                                 cluster.world().nanos());
     }
 
+    /// Returns whether filled replicas must do without their clocks. Seeds with [PinnedSeed#byClock] are exempt.
+    private boolean ignoresClocks() {
+        return cluster.copiesAllOperations() && (cluster.world().retriesLate() || cluster.safeguards().has(Safeguard.COPY_OPERATIONS));
+    }
+
     /// Returns whether a request must succeed in a run with moves. The replicas of a key change, so all nodes must
     /// be healthy. Clocks must be correct too, unless a node that joins copies all operation ids instead of
     /// estimating them by its clock. A node that was declared lost need not serve any request.
     private boolean isOwedWhileMoving(int at, long began) {
         SimEpochs epochs = cluster.epochs();
         return epochs == null
-                || ((!cluster.options().clocksWrong() || cluster.copiesAllOperations())
+                || ((!cluster.options().clocksWrong() || ignoresClocks())
                         && !epochs.lostNanos().containsKey(cluster.ids().get(at))
                         && cluster.conditions().areGood(began, cluster.world().nanos()));
     }

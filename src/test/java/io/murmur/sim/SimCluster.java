@@ -49,14 +49,10 @@ record SimCluster(
     /// pause of a node plus the timeout of a client.
     private static final long LINGERING_NANOS = 3_000 * World.MILLI;
 
-    SimCluster {
-        safeguards = world.retriesLate() ? safeguards : without(Safeguard.COPY_OPERATIONS, safeguards);
-    }
-
     /// Returns whether a retry is recognised whatever the clocks say. That needs nodes that copy operation ids, and a
     /// second replica that knows each operation.
     boolean copiesAllOperations() {
-        return world.retriesLate() && batchesPurges && namespaces.quorumMin() > 1;
+        return world.copiesOperations() && namespaces.quorumMin() > 1;
     }
 
     static SimCluster draw(World world, Options options, Safeguards safeguards, boolean batchesPurges) {
@@ -207,7 +203,7 @@ record SimCluster(
         return without(Safeguard.REFUSE_SEEN_BEFORE, safeguards);
     }
 
-    private static Safeguards without(Safeguard disabled, Safeguards safeguards) {
+    static Safeguards without(Safeguard disabled, Safeguards safeguards) {
         Safeguard[] off = Stream.of(Safeguard.values())
                 .filter(safeguard -> safeguard == disabled || !safeguards.has(safeguard))
                 .toArray(Safeguard[]::new);

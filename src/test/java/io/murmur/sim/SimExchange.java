@@ -127,7 +127,10 @@ final class SimExchange implements Holdings {
         this.partitions = cluster.partitionMap().partitions();
         // Few simulated clients would outrun a catch-up, so every third process starts with a sweep.
         var sweep = new SweepSettings(
-                Math.floorMod(boot, 3), feature -> feature == Feature.HELD_MOVES || cluster.batchesPurges());
+                Math.floorMod(boot, 3),
+                feature -> feature == Feature.OPERATION_COPIES
+                        ? shell.copiesOperations()
+                        : feature == Feature.HELD_MOVES || cluster.batchesPurges());
         ExchangeSettings settings = new ExchangeSettings(
                 500,
                 150,

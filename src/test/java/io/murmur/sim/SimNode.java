@@ -876,7 +876,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
 
     @Override
     public boolean copiesOperations() {
-        return cluster.batchesPurges();
+        return cluster.world().copiesOperations();
     }
 
     @Override

@@ -245,13 +245,17 @@ public final class Simulation {
     /// directory. In one run of five, the nodes cannot copy operation ids, as during an upgrade.
     static Result runWithLateRetries(long seed, Safeguards safeguards) {
         boolean moves = seed % 2 == 1;
+        boolean isUpgrade = seed % 5 == 4;
         Simulation simulation = new SplittableRandom(World.withoutMode(seed))
                 .longs(World.RETRY_SEEDS, World.RETRY_SEEDS + World.RUN_SEEDS)
-                .mapToObj(drawn -> new Simulation(drawn, safeguards, moves, false, seed % 5 != 4, Load.PLAIN))
+                .mapToObj(drawn -> new Simulation(drawn, safeguards, moves, false, !isUpgrade, Load.PLAIN))
                 .filter(drawn -> moves || drawn.options.losesDataDirectory())
                 .findFirst()
                 .orElseThrow();
         simulation.world.takeModeOf(seed);
+        if (isUpgrade) {
+            simulation.world.addOldMember();
+        }
         return simulation.run();
     }
 

@@ -17,10 +17,13 @@ public final class World {
     /// a cluster that is being upgraded.
     public static final long RUN_SEEDS = 1_000_000_000;
 
-    /// The first of a billion seeds in which clients have wrong clocks and retry late, and in which filled replicas
-    /// copy operation ids. The copy adds messages, so it would change the schedules of the pinned seeds below.
+    /// The first seed with which clients have wrong clocks and retry late.
     public static final long RETRY_SEEDS = 2 * RUN_SEEDS;
 
+    /// With one in this number of seeds, a member cannot show its operation ids, as in version 0.7.
+    private static final int SEEDS_PER_UPGRADE = 17;
+
+    private boolean copiesOperations;
     private final boolean retriesLate;
     /// Adding this to a seed gives the same run with `read-before-write = on`, the default. Other seeds run with `off`.
     /// It is a multiple of the numbers up to 12, so it changes nothing that a simulation chooses by a remainder.
@@ -41,13 +44,31 @@ public final class World {
         seed = withoutMode(seed);
         this.random = new SplittableRandom(seed);
         this.usesRuns = seed >= RUN_SEEDS;
-        this.retriesLate = seed >= RETRY_SEEDS && seed < RETRY_SEEDS + RUN_SEEDS;
+        this.retriesLate = seed >= RETRY_SEEDS;
+        this.copiesOperations = Math.floorMod(seed, SEEDS_PER_UPGRADE) != SEEDS_PER_UPGRADE - 1;
     }
 
     /// Replaces every other group of four seeds by seeds with runs.
     public static LongStream halfWithRuns(Seeds seeds) {
         return seeds.stream()
                 .map(seed -> seeds.isReplay() || seed >= RUN_SEEDS || seed % 8 < 4 ? seed : RUN_SEEDS + seed);
+    }
+
+    /// Returns a seed with late retries for every fourth of `seeds`.
+    static LongStream someWithLateRetries(Seeds seeds) {
+        return seeds.stream()
+                .filter(seed -> !seeds.isReplay() && seed < RUN_SEEDS && seed % 16 < 4)
+                .map(seed -> RETRY_SEEDS + seed);
+    }
+
+    /// See [#SEEDS_PER_UPGRADE].
+    boolean copiesOperations() {
+        return copiesOperations;
+    }
+
+    /// Makes a run that has not begun stand for an upgrade, whatever its seed.
+    void addOldMember() {
+        copiesOperations = false;
     }
 
     /// See [#RETRY_SEEDS].
