@@ -363,6 +363,9 @@ public final class NodeMetrics implements AutoCloseable {
                 "Bytes of objects that the scrub has read",
                 () -> scrub.bytes() + (long) statisticOf(consensusScrub, RowScrub::bytes));
         for (Flaw.Kind kind : Flaw.Kind.values()) {
+            if (!kind.isDamage()) {
+                continue;
+            }
             bindings.counter(
                     "murmur.scrub.flaws",
                     "Corrupt rows and segments, counted each time one is found",

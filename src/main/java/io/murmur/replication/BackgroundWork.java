@@ -170,7 +170,7 @@ public final class BackgroundWork {
                 new Answers(
                         new Responder(exchangeSettings.safeguards()),
                         new ReplyShortener(pieceLimits, replicas.features()),
-                        new Answers.Sources(dataPath.surveys(), uncached, cached),
+                        new Answers.Sources(dataPath.surveys(), uncached, cached, oversizedKeys),
                         restoring,
                         jobContext));
         NodeGuardian.start(

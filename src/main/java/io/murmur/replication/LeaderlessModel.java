@@ -91,7 +91,7 @@ public final class LeaderlessModel implements ReplicationModel {
                 boot,
                 dataPath,
                 settings.exchange().withRate(repairRate).withFeatures(cluster.features()),
-                PieceLimits.of(settings.transfer().forHeap(heapBytes).oversizedBytesMax(), heapBytes),
+                PieceLimits.of(settings.transfer().forHeap(heapBytes).oversizedBytesMax()),
                 settings.scrub(),
                 PurgeSettings.DEFAULT,
                 () -> cluster.features().has(Feature.SIZE_LIMITS),

@@ -333,8 +333,11 @@ public final class NodeReport implements NodeView {
                 current == null ? settings.namespaces() : current.agreed().namespaces();
         ConflictRule rule = namespaces.of(conflict.key()).conflict();
         try {
-            byte[] row = dataDirectory.objects().uncached().object(conflict.partition(), conflict.key());
-            return ConflictOutcome.of(row == null ? StoredObject.ABSENT : DataTypes.readObject(row), rule);
+            StoredObject object = dataDirectory
+                    .objects()
+                    .uncached()
+                    .decoded(conflict.partition(), conflict.key(), DataTypes::readObject);
+            return ConflictOutcome.of(object, rule);
         } catch (IOException | MalformedBytes corrupt) {
             return ConflictOutcome.UNREADABLE;
         }

@@ -1,5 +1,6 @@
 package io.murmur.storage;
 
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the stored objects and index rows of leaderless namespaces. An object holds the siblings and the context of
@@ -24,12 +26,14 @@ public final class ObjectTable {
     private final Database database;
     private final WriteBackCache tables;
     private final ReadMode readMode;
+    private final HugeObjects huge;
 
     ObjectTable(Database database, WriteBackCache tables) {
-        this(database, tables, ReadMode.OFTEN);
+        this(database, tables, ReadMode.OFTEN, new HugeObjects());
     }
 
-    private ObjectTable(Database database, WriteBackCache tables, ReadMode readMode) {
+    private ObjectTable(Database database, WriteBackCache tables, ReadMode readMode, HugeObjects huge) {
+        this.huge = huge;
         this.database = database;
         this.tables = tables;
         this.readMode = readMode;
@@ -38,7 +42,7 @@ public final class ObjectTable {
     /// Returns a view of this table for scans and checks. Its reads bypass the object cache and do not evict cached
     /// blocks.
     public ObjectTable uncached() {
-        return new ObjectTable(database, tables, ReadMode.ONCE);
+        return new ObjectTable(database, tables, ReadMode.ONCE, huge);
     }
 
     /// Returns the encoded object of a key, or null if there is none.
@@ -56,6 +60,40 @@ public final class ObjectTable {
             }
         }
         return object;
+    }
+
+    /// Like [#object], but decodes the object. Huge objects are read one at a time, and their readers share one copy.
+    ///
+    /// @param decoder decodes the other objects
+    public StoredObject decoded(int partition, Key key, Function<byte[], StoredObject> decoder) throws StorageFailure {
+        if (huge.has(key)) {
+            synchronized (huge) {
+                byte[] row = object(partition, key);
+                if (row == null || row.length < StoredObject.HUGE_BYTES) {
+                    huge.remove(key);
+                }
+                return decode(key, row, decoder);
+            }
+        }
+        return decode(key, object(partition, key), decoder);
+    }
+
+    private StoredObject decode(Key key, byte @Nullable [] row, Function<byte[], StoredObject> decoder) {
+        if (row == null) {
+            return StoredObject.ABSENT;
+        } else if (row.length < StoredObject.HUGE_BYTES) {
+            return decoder.apply(row);
+        }
+        synchronized (huge) {
+            return huge.decode(key, row);
+        }
+    }
+
+    /// Lets the readers of a huge object share the copy that is about to be written.
+    public void share(Key key, StoredObject object) {
+        if (object.valueBytes() >= StoredObject.HUGE_BYTES) {
+            huge.add(key, object);
+        }
     }
 
     /// A dirty index row always has its object, so only one that RocksDB has can show damage.

@@ -252,9 +252,7 @@ final class ThreeNodes {
                     boot,
                     node.path(),
                     EXCHANGE,
-                    PieceLimits.of(
-                            TransferLimits.DEFAULT.messageBytesMax(),
-                            Runtime.getRuntime().maxMemory()),
+                    PieceLimits.of(TransferLimits.DEFAULT.messageBytesMax()),
                     scrub,
                     purge,
                     () -> true,

@@ -238,6 +238,7 @@ final class SimExchange implements Holdings {
             case ReplicaNotice.RowDamaged(var partition, var key) -> restore(new RestoreInput.Damaged(partition, key));
             case ReplicaNotice.VoidFound _,
                     ReplicaNotice.RolledBack _,
+                    ReplicaNotice.TooLarge _,
                     ReplicaNotice.EventsLost _,
                     ReplicaNotice.ManySiblings _ -> {}
         }

@@ -1,5 +1,6 @@
 package io.murmur.actor.background;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.leaderless.antientropy.answer.Holdings;
 import io.murmur.leaderless.antientropy.answer.Responder;
 import io.murmur.leaderless.antientropy.answer.Survey;
@@ -24,7 +25,7 @@ public final class Answers {
     /// @param holdings the table as scans read it, without filling the cache
     /// @param missed the table as it is read for events that other replicas lack. These reads visit adjacent rows,
     ///     but not in key order
-    public record Sources(LaneSurveys lanes, Holdings holdings, Holdings missed) {}
+    public record Sources(LaneSurveys lanes, Holdings holdings, Holdings missed, OversizedKeys oversized) {}
 
     private final Responder responder;
     private final ReplyShortener shortener;
@@ -74,9 +75,13 @@ public final class Answers {
                     .flatMap(flaw -> Stream.ofNullable(flaw.key()))
                     .forEach(key -> restoring.onRowDamaged(page.partition(), key));
         }
-        boolean isOtherMember =
-                !to.equals(context.self()) && context.cluster().get().members().contains(to);
-        context.outbox().send(to, isOtherMember ? shortener.shorten(request, answer) : answer);
+        boolean isMember = context.cluster().get().members().contains(to);
+        if (answer instanceof SyncReply.Inspected page
+                && isMember
+                && shortener.features().has(Feature.OBJECT_PIECES)) {
+            answer = sources.oversized().addTo(page);
+        }
+        context.outbox().send(to, isMember && !to.equals(context.self()) ? shortener.shorten(request, answer) : answer);
         return answer;
     }
 }

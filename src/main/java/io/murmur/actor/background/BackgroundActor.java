@@ -244,6 +244,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             }
             case ReplicaNotice.RowDamaged(var partition, var key) ->
                 jobs.restoring().onRowDamaged(partition, key);
+            case ReplicaNotice.TooLarge(var partition, var key) -> jobs.pieces().onTooLarge(partition, key);
             case ReplicaNotice.EventsLost lost -> jobs.restoring().onEventsLost(lost);
             case ReplicaNotice.VoidFound _,
                     ReplicaNotice.KeyExpired _,

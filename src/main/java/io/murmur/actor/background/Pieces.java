@@ -3,6 +3,7 @@ package io.murmur.actor.background;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.pieces.PieceMachine;
 import io.murmur.leaderless.antientropy.pieces.PieceNotice;
+import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Outputs;
@@ -40,6 +41,16 @@ public final class Pieces {
         return step.replies;
     }
 
+    /// Reports a key that this node cannot merge.
+    void onTooLarge(int partition, Key key) {
+        if (oversized.record(partition, key)) {
+            LOG.warn(
+                    "A key is too large to repair: \"{}\". Raise murmur.node.memory, or shrink or delete the key"
+                            + " through each of its replicas",
+                    key);
+        }
+    }
+
     private final class Step implements Outputs<PieceNotice> {
         private final List<PieceNotice.Replied> replies = new ArrayList<>(0);
 
@@ -52,16 +63,7 @@ public final class Pieces {
         public void publish(Message event) {
             switch ((PieceNotice) event) {
                 case PieceNotice.Replied replied -> replies.add(replied);
-                case PieceNotice.TooLarge(var peer, var object) -> {
-                    if (oversized.record(object.key())) {
-                        LOG.warn(
-                                "A key is too large to repair: \"{}\" has {} bytes on node {}. Raise"
-                                        + " murmur.node.memory, or shrink or delete the key through that node",
-                                object.key(),
-                                object.bytes(),
-                                peer);
-                    }
-                }
+                case PieceNotice.TooLarge(_, var object) -> onTooLarge(object.partition(), object.key());
             }
         }
     }

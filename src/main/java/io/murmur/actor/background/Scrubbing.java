@@ -67,6 +67,7 @@ public final class Scrubbing {
                 "the object" + ofKey + " is unreadable or missing. It will be restored from other replicas";
             case OBJECT_UNLIKE_INDEX ->
                 "the object" + ofKey + " does not match its index row. It will be restored from other replicas";
+            case TOO_LARGE_TO_REPAIR -> "the object" + ofKey + " is too large to repair";
             case INDEX_UNREADABLE -> "the index of segment " + flaw.segment() + " cannot be read";
             case INDEX_UNLIKE_TREE ->
                 "segment " + flaw.segment() + " of the Merkle tree does not match the stored rows. It will be"

@@ -440,6 +440,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         }
         LaneBatch batch = new LaneBatch(decision.events(), capacity.storesValueBytes());
         batch.encode();
+        batch.shareObjects(dependencies.dataDirectory().objects());
         // The objects are still in the CPU's cache. If the write fails, the lane restarts and counts again.
         capacity.onBatchDecided(batch);
         long handedOverNanos = dependencies.clock().nanos();

@@ -8,6 +8,7 @@ import io.murmur.leaderless.rows.LocalRow;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.storage.ObjectTable;
 import io.murmur.storage.RowWriter;
 import io.murmur.storage.StorableEvent;
 import java.util.LinkedHashMap;
@@ -78,6 +79,16 @@ public final class LaneBatch implements StorableEvent {
         RowWriter rows = RowWriter.detached(ROW_BYTES * recorded.size());
         writeRows(rows);
         encodedRows = rows;
+    }
+
+    /// See [ObjectTable#share].
+    void shareObjects(ObjectTable table) {
+        for (Recorded entry : recorded) {
+            RowChange change = entry.row();
+            if (change != null) {
+                table.share(change.key(), change.after());
+            }
+        }
     }
 
     @Override

@@ -213,6 +213,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                     ReplicaNotice.KeyExpired _,
                     ReplicaNotice.EventsMissed _,
                     ReplicaNotice.RowDamaged _,
+                    ReplicaNotice.TooLarge _,
                     ReplicaNotice.Changed _,
                     ReplicaNotice.KeyArrived _,
                     ReplicaNotice.Unpushed _ -> outbox.send(self, notice);

@@ -4,17 +4,19 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.DataTypes;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Decodes stored objects. Concurrent and repeated requests for one large object share a single decoded copy.
 /// Thread-safe.
-final class ObjectDecoder {
+final class ObjectDecoder implements Function<byte[], StoredObject> {
     private static final int LARGE_BYTES = 64 << 10;
 
     private volatile WeakReference<@Nullable StoredObject> lastLarge = new WeakReference<>(null);
 
     /// See [DataTypes#readObject].
-    StoredObject decode(byte[] row) {
+    @Override
+    public StoredObject apply(byte[] row) {
         if (row.length < LARGE_BYTES) {
             return DataTypes.readObject(row);
         }

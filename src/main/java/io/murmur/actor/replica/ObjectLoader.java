@@ -49,8 +49,7 @@ final class ObjectLoader {
     @Nullable
     StoredObject load(int partition, Key key) {
         try {
-            byte[] row = table.object(partition, key);
-            return row == null ? StoredObject.ABSENT : decoder.decode(row);
+            return table.decoded(partition, key, decoder);
         } catch (IOException | MalformedBytes corrupt) {
             statistics.damaged();
             listener.accept(new ReplicaNotice.RowDamaged(partition, key));
@@ -71,7 +70,7 @@ final class ObjectLoader {
     StoredObject loadCached(int partition, Key key) {
         try {
             byte[] row = cachedRow(partition, key);
-            return row == null ? null : decoder.decode(row);
+            return row == null ? null : decoder.apply(row);
         } catch (MalformedBytes _) {
             // `load` reports the damage.
             return null;
@@ -118,12 +117,12 @@ final class ObjectLoader {
 
     private boolean objectMatchesIndex(@Nullable IndexRow index, int partition, Key key) {
         try {
-            byte[] row = table.uncached().object(partition, key);
-            if (row == null || index == null) {
+            StoredObject object = table.uncached().decoded(partition, key, DataTypes::readObject);
+            if (!object.isKnown() || index == null) {
                 // The rows are consistent if both are missing.
-                return (row == null) == (index == null);
+                return !object.isKnown() && index == null;
             }
-            return index.digest().content() == ObjectDigest.contentOf(DataTypes.readObject(row));
+            return index.digest().content() == ObjectDigest.contentOf(object);
         } catch (IOException | MalformedBytes corrupt) {
             LOG.debug("The object of key \"{}\" cannot be read: {}", key, corrupt.getMessage());
             return false;

@@ -252,7 +252,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
             return new ReplicaReply.Refused(routing.correlation(), Refusal.ROTTEN);
         }
         // An absent object is small, and its bytes are not needed.
-        boolean sendsWholeObject = !object.isKnown() || object.encoded().length <= fullBytesMax;
+        boolean sendsWholeObject = !object.isKnown() || object.encodedBytes() <= fullBytesMax;
         loadedBytes += object.memoryBytes();
         return sendsWholeObject
                 ? new ReplicaReply.Held(routing.correlation(), object)

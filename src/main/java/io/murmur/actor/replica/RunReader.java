@@ -65,7 +65,7 @@ final class RunReader {
         }
         StoredObject object =
                 query instanceof ReplicaRequest.Read read ? objects.loadCached(routing.partition(), read.key()) : null;
-        return object == null || object.encoded().length > RunRequest.OBJECT_BYTES_MAX
+        return object == null || object.encodedBytes() > RunRequest.OBJECT_BYTES_MAX
                 ? null
                 : new ReplicaReply.Held(routing.correlation(), object);
     }

@@ -33,8 +33,7 @@ public final class TableHoldings implements Holdings {
     @Override
     public @Nullable StoredObject object(int partition, Key key) {
         try {
-            byte[] row = table.object(partition, key);
-            return row == null ? StoredObject.ABSENT : decoder.decode(row);
+            return table.decoded(partition, key, decoder);
         } catch (IOException | MalformedBytes corrupt) {
             LOG.debug("The object of key \"{}\" is not sent: {}", key, corrupt.getMessage());
             return null;

@@ -161,8 +161,8 @@ final class VerificationText {
                         + " out of its data directory, and start it once with --accept-loss.";
             default ->
                 "Replicas differ. Anti-entropy repairs the differences that it detects within seconds, so verify"
-                        + " again. The keys that differ are listed above. If one stays, a node's log may report it as"
-                        + " too large to repair.";
+                        + " again. The keys that differ are listed above. If one is too large to repair, raise"
+                        + " murmur.node.memory, or shrink or delete it through each of its replicas.";
         };
     }
 }

@@ -167,6 +167,11 @@ public final class Namespaces implements NamespaceSource {
                 all.stream().mapToInt(Namespace::readQuorum).min().orElse(1));
     }
 
+    /// Like [#quorumMin], for one namespace.
+    public int quorumMinOf(Namespace namespace) {
+        return isChanging ? 1 : Math.min(namespace.writeQuorum(), namespace.readQuorum());
+    }
+
     public Namespace defaultNamespace() {
         return defaultNamespace;
     }

@@ -14,13 +14,18 @@ public final class SinglePage {
     private static final Comparator<Element> BY_NAME =
             (left, right) -> Arrays.compareUnsigned(left.name(), right.name());
 
+    /// The room for the lengths of a name and a value.
+    private static final int LENGTHS_BYTES_MAX = 10;
+
     private final List<Element> elements = new ArrayList<>();
+
+    /// An upper bound for the bytes that the writer copies. Its buffer would double if this were too low.
     private int bytes;
 
     /// Adds an element, in any order. Its name must be new. Those of a list have empty names, and keep their order.
     public void add(byte[] name, byte[] value) {
         elements.add(new Element(name, value));
-        bytes += elements.getLast().sizeBytes();
+        bytes += LENGTHS_BYTES_MAX + name.length + BytesWriter.copiedLengthOf(value.length);
     }
 
     /// Returns the head of the collection, with these [attributes][Elements#attributes].
@@ -29,7 +34,7 @@ public final class SinglePage {
         // A leaf has the height 0.
         BytesWriter row =
                 new BytesWriter(Long.BYTES + bytes + attributes.length).u8(0).varint(elements.size());
-        elements.forEach(element -> row.bytes(element.name()).bytes(element.value()));
+        elements.forEach(element -> row.bytes(element.name()).shared(element.value()));
         return new Content.Head(type, Value.ofOwned(row.raw(attributes).toByteArray()));
     }
 }

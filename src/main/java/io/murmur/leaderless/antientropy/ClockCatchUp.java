@@ -303,7 +303,7 @@ public final class ClockCatchUp implements ExchangePhase {
                 continue;
             }
             bytes += group.stream()
-                    .mapToLong(keyed -> keyed.object().encoded().length)
+                    .mapToLong(keyed -> keyed.object().encodedBytes())
                     .sum();
             hotObjects.onFetched(fetched.key(), fetched.object());
             if (hotObjects.hasRows()) {

@@ -30,7 +30,7 @@ final class HotObjects {
     private boolean hasRows;
 
     void onFetched(Key key, StoredObject object) {
-        long bytes = object.encoded().length;
+        long bytes = object.encodedBytes();
         if (object.hasRows()) {
             bytes += ROWS_BYTES;
         } else if (bytes < LARGE_BYTES) {

@@ -181,7 +181,7 @@ final class KeyCatchUp implements ExchangePhase {
                 context.requests().fail("the peer sent an object of another partition");
                 return;
             }
-            bytes += object.object().encoded().length;
+            bytes += object.object().encodedBytes();
             wantedItems.remove(MerkleTree.itemOf(object.key().hash(), ObjectDigest.contentOf(object.object())));
             Spooler spooler = context.spooler();
             if (spooler == null || !spooler.isNewPart(object)) {

@@ -291,7 +291,7 @@ final class KeySweep implements ExchangePhase {
 
     private void account(List<KeyedObject> fetched, Outputs<ExchangeNotice> out) {
         long bytes = fetched.stream()
-                .mapToLong(keyed -> keyed.object().encoded().length)
+                .mapToLong(keyed -> keyed.object().encodedBytes())
                 .sum();
         visitedKeys += fetched.size();
         context.budget().spend(bytes);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The intermediate results of an audit. Mutable, owned by one [Audit].
 final class AuditFindings {
@@ -28,6 +29,9 @@ final class AuditFindings {
         private final int partition;
         private final SortedMap<NodeId, Statement> statements = new TreeMap<>();
         private final List<Found> flaws = new ArrayList<>();
+        /// The keys that a replica could not merge lately. They may have been repaired since.
+        private final List<Found> oversized = new ArrayList<>();
+
         private List<DifferingKey> keys = List.of();
         /// The verdict so far. A partition counts as different until its replicas have reported equal data.
         private Verdict verdict = Verdict.DIFFERENT;
@@ -67,7 +71,9 @@ final class AuditFindings {
         }
 
         void addFlaw(NodeId replica, Flaw flaw) {
-            if (flaws.size() < FLAWS_MAX) {
+            if (!flaw.kind().isDamage()) {
+                oversized.add(new Found(replica, flaw));
+            } else if (flaws.size() < FLAWS_MAX) {
                 flaws.add(new Found(replica, flaw));
             } else {
                 omittedFlaws++;
@@ -112,13 +118,19 @@ final class AuditFindings {
             return isUndecided ? Verdict.INCOMPLETE : verdict;
         }
 
+        private boolean differs(Found found) {
+            return keys.stream()
+                    .anyMatch(differing -> differing.key().equals(found.flaw().key()));
+        }
+
         private AuditReport.Partition report() {
             return new AuditReport.Partition(
                     partition,
                     finalVerdict(),
                     List.copyOf(statements.values()),
                     keys,
-                    flaws,
+                    Stream.concat(flaws.stream(), oversized.stream().filter(this::differs))
+                            .toList(),
                     new AuditReport.Counts(rows, bytes, omittedFlaws));
         }
     }

@@ -268,13 +268,13 @@ final class Runs {
                     : Math.min(RunRequest.OBJECT_BYTES_MAX, limits.deltaSavingBytesMin());
             return key.plan().asked().size() == 1
                     || (event.object().encodedBytesMin() <= bytesMax
-                            && event.object().encoded().length <= bytesMax);
+                            && event.object().encodedBytes() <= bytesMax);
         }
         StoredObject object = objectOf(reply);
         return object != null
                 && object.isKnown()
                 && !object.hasRows()
-                && object.encoded().length <= RunRequest.OBJECT_BYTES_MAX;
+                && object.encodedBytes() <= RunRequest.OBJECT_BYTES_MAX;
     }
 
     private static @Nullable StoredObject objectOf(ReplicaReply reply) {

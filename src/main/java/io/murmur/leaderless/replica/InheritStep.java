@@ -1,5 +1,7 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
@@ -35,15 +37,19 @@ final class InheritStep {
 
     /// Treats the ids that another replica has seen as possibly forgotten.
     ///
-    /// If the sources are too few to know every operation, nothing can tell which ids are missing. The best
-    /// estimate is then that all ids up to the present time are.
+    /// If the sources are too few to know every operation of a namespace, nothing can tell which ids are missing.
+    /// The best estimate is then that all ids of that namespace up to the present time are.
     void inherit(Loaded loaded, ReplicaRequest.Inherit request, Now now) {
         int partition = request.routing().partition();
         long present = OperationId.firstSequenceAt(now.wallMillis() + 1);
         if (batch.features().has(Feature.OPERATION_COPIES)) {
             record(new ReplicaEvent.OperationsInherited(partition, request.bounds()));
-            if (!hasEnoughSources(request)) {
-                record(new ReplicaEvent.OperationsInherited(partition, new OperationBounds(present, List.of())));
+            Namespaces current = namespaces.current();
+            for (Namespace namespace : current.all()) {
+                if (!hasEnoughSources(request, current.quorumMinOf(namespace))) {
+                    var estimate = new OperationBounds(0, List.of(OperationId.ofNamespace(namespace.name(), present)));
+                    record(new ReplicaEvent.OperationsInherited(partition, estimate));
+                }
             }
         } else if (batch.hasRefusal(Refusal.BOOTSTRAPPING) || batch.cluster().isJoining(partition)) {
             // Older versions can read this event. It empties the window, so a replica that stays does without it.
@@ -52,7 +58,7 @@ final class InheritStep {
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
-    private boolean hasEnoughSources(ReplicaRequest.Inherit request) {
+    private boolean hasEnoughSources(ReplicaRequest.Inherit request, int quorumMin) {
         ClusterState cluster = batch.cluster();
         List<NodeId> replicas =
                 cluster.replicasOf(request.routing().partition()).nodes();
@@ -60,7 +66,7 @@ final class InheritStep {
         long intact = replicas.stream()
                 .filter(node -> node.equals(cluster.self()) ? !hasLostIds : !cluster.isLost(node))
                 .count();
-        int quorum = Math.min(replicas.size(), namespaces.current().quorumMin());
+        int quorum = Math.min(replicas.size(), quorumMin);
         return Math.min(request.sources(), intact) >= Quorums.intersecting(replicas.size(), quorum);
     }
 

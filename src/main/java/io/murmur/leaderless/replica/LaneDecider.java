@@ -342,12 +342,19 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         };
     }
 
+    private boolean mayHaveForgotten(OperationWindow window, ReplicaRequest.Recall request) {
+        OperationId operation = request.operation();
+        return window.mayHaveForgotten(operation)
+                || window.mayHaveForgotten(
+                        OperationId.ofNamespace(namespaces.of(request.key()).name(), operation.sequence()));
+    }
+
     /// Replies to a lookup with what this replica remembers of the operation, and with the key's object.
     private void recall(BatchDraft draft, ReplicaDraft replica, Loaded loaded, ReplicaRequest.Recall request) {
         StoredObject object = draft.objectOf(request.key(), loaded);
         ReplicaReply.Memory memory = replica.remembers(request.operation(), object)
                 ? ReplicaReply.Memory.SEEN
-                : replica.state().operations().mayHaveForgotten(request.operation())
+                : mayHaveForgotten(replica.state().operations(), request)
                         ? ReplicaReply.Memory.FORGOTTEN
                         : ReplicaReply.Memory.NEVER;
         if (namespaces.of(request.key()).checksAllReplicasOnRetry()) {

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// such a merge, so a merge is never deduplicated by operation id. This class also restores damaged rows.
 ///
 /// A merge is refused if the disk has no space for the change, if it would bring back a purged value ([PurgeRule]),
-/// or if it is a delta whose base state is missing.
+/// if it is a delta whose base state is missing, or if its result exceeds the [RepairLimit].
 final class MergeStep {
 
     /// The number of dots up to which a linear search is used instead of a set.
@@ -259,6 +259,11 @@ final class MergeStep {
         RowChange row = new RowChange(
                         request.routing().partition(), request.key(), current, objectMerge.merge(kept, accepted))
                 .withProvenance(sourceOf(request), now);
+        if (refusal == null && limits.repair().refusesMerge(current, row.after())) {
+            // Senders of all versions take this reason to mean that one replica cannot serve one key.
+            refusal = Refusal.ROTTEN;
+            draft.publishNow(new ReplicaNotice.TooLarge(row.partition(), row.key()));
+        }
         List<Dot> dots = dotsOf(request.object(), PurgeRule.appliedWithout(purgedSiblings, request.applied()));
         dots.removeIf(dot -> replica.state().clock().covers(dot));
         return new Merged(

@@ -7,12 +7,14 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 
 /// The size up to which a write may fill an object of a `passive` namespace. Such a write is acknowledged from one
-/// disk, and only repair copies it. Repair sends the whole object in one message, so a larger object would stay there.
+/// disk, and only repair copies it. Each replica may fill the whole limit, so merges have a higher one.
 ///
-/// Merges and removals ignore the limit, so a key that is already too large can shrink.
-public record RepairLimit(long bytesMax) {
+/// Removals ignore both limits, so a key that is already too large can shrink.
+///
+/// @param mergedBytesMax the size up to which a merge may grow an object of any namespace
+public record RepairLimit(long bytesMax, long mergedBytesMax) {
 
-    public static final RepairLimit NONE = new RepairLimit(Long.MAX_VALUE);
+    public static final RepairLimit NONE = new RepairLimit(Long.MAX_VALUE, Long.MAX_VALUE);
 
     /// The room in a message for the key, the causal context, and the page of smaller objects before the last one.
     private static final long RESERVED_BYTES = 2 << 20;
@@ -20,9 +22,16 @@ public record RepairLimit(long bytesMax) {
     /// An upper bound for the encoding of a sibling without its content.
     private static final long SIBLING_BYTES = 128;
 
-    /// Returns the limit for nodes that send and accept messages up to the given size.
+    /// Returns the limit for nodes that send and accept messages up to the given size. That is a sixth of the heap,
+    /// and a merge may reach a fifth. The node holds its values, its encoding and its write, and may be reading or
+    /// receiving it meanwhile.
     public static RepairLimit forMessages(long messageBytesMax) {
-        return new RepairLimit(messageBytesMax - RESERVED_BYTES);
+        return new RepairLimit(messageBytesMax - RESERVED_BYTES, messageBytesMax * 6 / 5);
+    }
+
+    /// Returns whether a merge must be refused, because the node has too little memory to store its result.
+    boolean refusesMerge(StoredObject before, StoredObject after) {
+        return after.encodedBytesMin() > mergedBytesMax && after.valueBytes() > before.valueBytes();
     }
 
     /// Returns whether a write that adds data must be refused, because the resulting object `after` is too large.

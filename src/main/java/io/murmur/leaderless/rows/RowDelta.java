@@ -47,8 +47,8 @@ public record RowDelta(
     }
 
     public long encodedBytes() {
-        return head.encoded().length
-                + rows.values().stream().mapToLong(row -> row.encoded().length).sum();
+        return head.encodedBytes()
+                + rows.values().stream().mapToLong(row -> row.encodedBytes()).sum();
     }
 
     public long memoryBytes() {

@@ -2,7 +2,9 @@ package io.murmur.leaderless.value;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.XxHash64;
 import io.murmur.leaderless.version.ActorId;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /// Identifies one operation of one client, so that a retry can be recognised.
@@ -38,6 +40,13 @@ public record OperationId(long origin, long sequence) implements Comparable<Oper
     /// Like [#ofEvictions], for the events with which a replica corrects a large collection.
     public static OperationId ofCorrections(ActorId writer) {
         return new OperationId(writer.incarnation(), 1);
+    }
+
+    /// Returns the id that stands for the ids of all clients in one namespace, in [OperationBounds]. No operation has
+    /// it. Stored bounds contain its origin, so that must never change.
+    public static OperationId ofNamespace(String name, long sequence) {
+        byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
+        return new OperationId(XxHash64.hash(bytes, 0, bytes.length, 0), sequence);
     }
 
     /// Returns the origin for those operations of `origin` that decide on a value that they have read, such as

@@ -6,6 +6,7 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Value;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,11 +25,15 @@ import org.jspecify.annotations.Nullable;
 /// because only reads take the time into account.
 ///
 /// Objects are immutable and may be shared between threads. The encoded form is cached, because storage, digests and
-/// the messages to other replicas all need it.
+/// the messages to other replicas all need it. That doubles the memory, so a [huge][#HUGE_BYTES] object gives its
+/// encoding up when the heap runs short.
 public final class StoredObject {
 
     /// The state of a key that was never written.
     public static final StoredObject ABSENT = new StoredObject(VersionVector.EMPTY, List.of(), Totals.EMPTY);
+
+    /// The length of an encoding from which a few copies of it can fill a small heap.
+    public static final int HUGE_BYTES = 4 << 20;
 
     private static final Comparator<Sibling> LAST_WRITER_FIRST =
             ((Comparator<Sibling>) Sibling::compareByWriteOrder).reversed();
@@ -48,6 +53,9 @@ public final class StoredObject {
     private final @Nullable KeyType onlyType;
 
     private volatile byte @Nullable [] encoded;
+    private volatile @Nullable SoftReference<byte[]> hugeEncoded;
+    /// The length of the encoding, or 0 if it is not known yet.
+    private int encodedBytes;
     private @Nullable ObjectDigest digest;
     /// The result of [#contentDigest], or 0.
     private volatile long contentDigest;
@@ -136,7 +144,7 @@ public final class StoredObject {
     /// Returns the object whose canonical encoding is `encoded`. Only [ObjectCodec] may call this.
     static StoredObject decoded(VersionVector context, List<Sibling> siblings, Totals superseded, byte[] encoded) {
         StoredObject object = new StoredObject(context, siblings, superseded);
-        object.encoded = encoded;
+        object.cache(encoded);
         return object;
     }
 
@@ -403,11 +411,33 @@ public final class StoredObject {
     /// caller must not modify it.
     public byte[] encoded() {
         byte[] bytes = encoded;
-        if (bytes == null) {
-            bytes = ObjectCodec.encode(this);
+        if (bytes != null) {
+            return bytes;
+        }
+        return valueBytes < HUGE_BYTES && hugeEncoded == null ? cache(ObjectCodec.encode(this)) : encodeOnce();
+    }
+
+    /// Threads that need the encoding at the same time share one array.
+    private synchronized byte[] encodeOnce() {
+        SoftReference<byte[]> kept = hugeEncoded;
+        byte[] bytes = kept == null ? encoded : kept.get();
+        return bytes == null ? cache(ObjectCodec.encode(this)) : bytes;
+    }
+
+    private byte[] cache(byte[] bytes) {
+        encodedBytes = bytes.length;
+        if (bytes.length < HUGE_BYTES) {
             encoded = bytes;
+        } else {
+            hugeEncoded = new SoftReference<>(bytes);
         }
         return bytes;
+    }
+
+    /// Returns the length of [#encoded].
+    public int encodedBytes() {
+        int known = encodedBytes;
+        return known == 0 ? encoded().length : known;
     }
 
     /// Returns the digest. It is computed once, because concurrent reads share a large object.
@@ -464,7 +494,7 @@ public final class StoredObject {
     /// Returns an estimate of the bytes that the object occupies in memory after it was read or received. The
     /// estimate covers the encoded form and the decoded values. It is 0 for a key that was never written.
     public long memoryBytes() {
-        return isKnown() ? 2L * encoded().length : 0;
+        return isKnown() ? 2L * encodedBytes() : 0;
     }
 
     @Override

@@ -387,7 +387,7 @@ final class ExplanationReport {
                 names.of(shown.replica()),
                 state,
                 held.isKnown() ? HexFormat.of().toHexDigits(ObjectDigest.contentOf(held)) : "",
-                held.isKnown() ? held.encoded().length : 0,
+                held.isKnown() ? held.encodedBytes() : 0,
                 context,
                 lost,
                 shown.clock().clock().size(),

@@ -39,8 +39,8 @@ class PieceRepairTest {
     private final ModelNode b = new ModelNode(B, A, new Partitions(1), ExchangeSettings.DEFAULT);
     private final TwoNodeExchange network = new TwoNodeExchange(a, b);
 
-    private void start(long memoryBytes, CommonFeatures features) {
-        List.of(a, b).forEach(node -> node.repairInPieces(new PieceLimits(REPLY_BYTES, memoryBytes), features));
+    private void start(long mergedBytes, CommonFeatures features) {
+        List.of(a, b).forEach(node -> node.repairInPieces(new PieceLimits(REPLY_BYTES, mergedBytes), features));
         network.loses(PieceRepairTest::isTooLarge);
     }
 
@@ -119,7 +119,7 @@ class PieceRepairTest {
 
     @Test
     void namesAKeyThatIsTooLargeToMergeAndRepairsTheOthers() {
-        start(2 * REPLY_BYTES, CommonFeatures.ALL);
+        start(REPLY_BYTES, CommonFeatures.ALL);
         a.write(AT_A, 1, LARGE, OVERSIZED);
         a.write(AT_A, 2, SMALL, Value.of("v"));
         assertTrue(agreeOn(SMALL));

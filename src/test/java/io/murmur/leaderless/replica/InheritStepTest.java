@@ -11,6 +11,7 @@ import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,11 @@ class InheritStepTest {
     }
 
     private Memory memoryOf(OperationId operation) {
-        var decision = lane.handle(new ReplicaRequest.Recall(lane.routing(), Key.of("k"), operation));
+        return memoryOf("k", operation);
+    }
+
+    private Memory memoryOf(String key, OperationId operation) {
+        var decision = lane.handle(new ReplicaRequest.Recall(lane.routing(), Key.of(key), operation));
         return ((ReplicaReply.Recalled)
                         TestLane.replies(decision.afterDurable()).getFirst())
                 .memory();
@@ -81,6 +86,18 @@ class InheritStepTest {
         lane.handle(new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 0));
         assertEquals(Memory.FORGOTTEN, memoryOf(BEHIND));
         assertEquals(Memory.NEVER, memoryOf(AHEAD));
+    }
+
+    @Test
+    void usesTheTimeOnlyForTheNamespacesWithTooFewSources() {
+        lane.sharesWith(new NodeId(0xB), new NodeId(0xC));
+        lane.handle(new ReplicaRequest.Inherit(lane.routing(), new OperationBounds(0, List.of(AHEAD)), 2));
+        lane.snapshot();
+        lane.restart(true);
+        assertEquals(Memory.FORGOTTEN, memoryOf("passive:k", BEHIND));
+        assertEquals(Memory.NEVER, memoryOf("k", BEHIND));
+        assertEquals(Memory.FORGOTTEN, memoryOf("passive:k", AHEAD));
+        assertEquals(Memory.FORGOTTEN, memoryOf("k", AHEAD));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.StoredObject;
@@ -60,6 +61,20 @@ class RepairLimitTest {
     void refusesThePushThatOverfillsAList() {
         lane.handle(program(push()));
         assertRefused(program(push()));
+    }
+
+    @Test
+    void refusesAndReportsAMergeThatDoesNotFitIntoMemory() {
+        StoredObject own = lane.write("key", HALF.repeat(5), null);
+        StoredObject other = new TestLane(0xB).write("key", HALF.repeat(4), null);
+        var decision = lane.handle(lane.merge("key", other));
+        assertEquals(List.of(new ReplicaNotice.TooLarge(0, Key.of("key"))), TestLane.notices(decision.sendNow()));
+        assertEquals(own, lane.row("key"));
+        assertFalse(lane.replica().clock().covers(other.siblings().getFirst().dot()));
+
+        lane.write("key", "shrunk", null);
+        lane.handle(lane.merge("key", other));
+        assertEquals(2, lane.row("key").siblings().size());
     }
 
     @Test

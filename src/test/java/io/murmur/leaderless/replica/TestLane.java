@@ -59,7 +59,8 @@ final class TestLane {
     static final long EPOCH = 7;
     static final NodeId PEER = new NodeId(0xBEE);
     static final int REPAIR_BYTES_MAX = 1 << 20;
-    static final ReplicaLimits LIMITS = new ReplicaLimits(10, 8, 100, 500, 6).with(new RepairLimit(REPAIR_BYTES_MAX));
+    static final ReplicaLimits LIMITS =
+            new ReplicaLimits(10, 8, 100, 500, 6).with(new RepairLimit(REPAIR_BYTES_MAX, 4 * REPAIR_BYTES_MAX));
     static final long WALL = 1_700_000_000_000L;
 
     private static final Namespaces NAMESPACES = new Namespaces(
@@ -93,6 +94,7 @@ final class TestLane {
     /// @param snapshot the newest snapshot, or empty
     record Disk(List<byte[]> snapshot, List<byte[]> journal, TreeMap<Key, StoredObject> rows) {}
 
+    private Namespaces namespaces = NAMESPACES;
     private ClusterState cluster;
     private final LaneDecider decider;
     private Disk disk = blank();
@@ -127,7 +129,7 @@ final class TestLane {
                 ? TestCluster.map(EPOCH, replicas, replicas)
                 : TestCluster.map(EPOCH, replicas, replicas, own, own);
         this.cluster = TestCluster.of(new NodeId(node), map, _ -> true);
-        this.decider = new LaneDecider(NAMESPACES, LIMITS, safeguards);
+        this.decider = new LaneDecider(() -> namespaces, LIMITS, safeguards);
         this.state = new LaneState(new ActorId(new NodeId(node), 1), List.of(0, 1), LIMITS);
         become(decider.decide(state, new LaneCommand.Start(true, false), now()));
     }
@@ -159,6 +161,13 @@ final class TestLane {
 
     StoredObject row(String key) {
         return disk.rows().getOrDefault(Key.of(key), StoredObject.ABSENT);
+    }
+
+    /// Adds other nodes as replicas of both partitions, and ends the change of the namespaces.
+    void sharesWith(NodeId second, NodeId third) {
+        namespaces = new Namespaces(NAMESPACES.defaultNamespace(), NAMESPACES.named());
+        List<NodeId> replicas = List.of(cluster.self(), second, third);
+        cluster = TestCluster.of(cluster.self(), TestCluster.map(EPOCH, replicas, replicas), _ -> true);
     }
 
     void setLinked(LinkedClusters linked) {

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Messages of anti-entropy for tests: fixed samples for golden files, and random messages.
@@ -273,7 +274,8 @@ final class SyncSamples {
     }
 
     private List<Flaw> flaws() {
-        List<Flaw.Kind> kinds = List.of(Flaw.Kind.values());
+        List<Flaw.Kind> kinds =
+                Stream.of(Flaw.Kind.values()).filter(Flaw.Kind::isDamage).toList();
         return random.ints(random.nextInt(5))
                 .mapToObj(number -> new Flaw(
                         kinds.get(random.nextInt(kinds.size())),

@@ -85,7 +85,7 @@ final class InspectionAnswer {
         Key key = stored.key();
         StoredObject object = holdings.object(request.partition(), key);
         rowCount++;
-        bytes += object == null ? 0 : object.encoded().length;
+        bytes += object == null ? 0 : object.encodedBytes();
         Flaw.Kind kind = flawOf(object, stored.digest());
         // If the digest has changed, the object was written in the meantime, and the mismatch is not damage.
         if (kind != null && holdings.digest(request.partition(), key) == stored.digest()) {

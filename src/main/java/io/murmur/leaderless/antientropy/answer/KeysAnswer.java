@@ -58,7 +58,7 @@ final class KeysAnswer {
             isUnreadable = true;
             return StoredObject.ABSENT;
         }
-        bytes += object.encoded().length;
+        bytes += object.encodedBytes();
         return object;
     }
 }

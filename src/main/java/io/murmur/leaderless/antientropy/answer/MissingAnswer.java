@@ -82,7 +82,7 @@ final class MissingAnswer {
     ///
     /// @return false if the page is full
     private boolean tryAdd(int partition, Key key, StoredObject object) {
-        int size = object.encoded().length;
+        int size = object.encodedBytes();
         if (!objects.isEmpty() && bytes + size > bytesMax) {
             return false;
         }

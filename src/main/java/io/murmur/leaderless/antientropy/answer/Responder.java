@@ -236,7 +236,7 @@ public final class Responder {
                 boolean isWanted = bytes < request.bytesMax() && containsItemOf(items, stored);
                 StoredObject object = isWanted ? holdings.object(segment.partition(), stored.key()) : null;
                 if (object != null && object.isKnown()) {
-                    bytes += object.encoded().length;
+                    bytes += object.encodedBytes();
                     objects.add(new KeyedObject(segment.partition(), stored.key(), object));
                 }
             }

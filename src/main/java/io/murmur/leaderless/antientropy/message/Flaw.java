@@ -17,6 +17,12 @@ public record Flaw(Kind kind, int segment, @Nullable Key key) {
         /// The index row is unreadable.
         INDEX_UNREADABLE,
         /// The Merkle tree does not match the index: rows are missing, or there are too many.
-        INDEX_UNLIKE_TREE
+        INDEX_UNLIKE_TREE,
+        /// The rows are intact, but the node has lately had too little memory to merge the key.
+        TOO_LARGE_TO_REPAIR;
+
+        public boolean isDamage() {
+            return this != TOO_LARGE_TO_REPAIR;
+        }
     }
 }

@@ -50,7 +50,7 @@ public sealed interface SyncReply extends SyncMessage {
 
         public long objectBytes() {
             return objects.stream()
-                    .mapToLong(keyed -> keyed.object().encoded().length)
+                    .mapToLong(keyed -> keyed.object().encodedBytes())
                     .sum();
         }
     }

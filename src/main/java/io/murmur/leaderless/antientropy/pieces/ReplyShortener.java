@@ -18,7 +18,7 @@ public record ReplyShortener(PieceLimits limits, CommonFeatures features) {
     public SyncReply shorten(SyncRequest request, SyncReply reply) {
         List<KeyedObject> objects = ReplyObjects.of(request, reply);
         long bytes = objects.stream()
-                .mapToLong(keyed -> keyed.object().encoded().length)
+                .mapToLong(keyed -> keyed.object().encodedBytes())
                 .sum();
         if (bytes <= limits.replyBytesMax() || !features.has(Feature.OBJECT_PIECES)) {
             return reply;
@@ -30,11 +30,7 @@ public record ReplyShortener(PieceLimits limits, CommonFeatures features) {
         }
         StoredObject object = last.object();
         var large = new LargeObject(
-                last.partition(),
-                last.key(),
-                ObjectDigest.contentOf(object),
-                object.encoded().length,
-                object.context());
+                last.partition(), last.key(), ObjectDigest.contentOf(object), object.encodedBytes(), object.context());
         return new SyncReply.InPieces(
                 reply.correlation(), large, Value.EMPTY, ReplyObjects.withLast(reply, StoredObject.ABSENT));
     }

@@ -84,11 +84,11 @@ public final class Replication implements WritePhase {
                 return;
             }
         }
-        int bytes = merge.object().encoded().length;
+        int bytes = merge.object().encodedBytes();
         // A delta cannot save more bytes than the object has, so small objects skip computing it.
         if (!previousContext.isEmpty() && bytes >= deltaSavingBytesMin) {
             ReplicaRequest.MergeChange delta = Changes.toDelta(merge, previousContext);
-            nextRequest = bytes - delta.change().encoded().length < deltaSavingBytesMin ? merge : delta;
+            nextRequest = bytes - delta.change().encodedBytes() < deltaSavingBytesMin ? merge : delta;
         }
     }
 

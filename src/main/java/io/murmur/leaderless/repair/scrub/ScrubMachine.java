@@ -106,7 +106,9 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
         budget.spend(page.bytes());
         out.publish(new ScrubNotice.Read(page.rows(), page.bytes()));
         for (Flaw flaw : page.flaws()) {
-            out.publish(new ScrubNotice.Found(page.partition(), flaw));
+            if (flaw.kind().isDamage()) {
+                out.publish(new ScrubNotice.Found(page.partition(), flaw));
+            }
         }
         segment = page.nextSegment();
         if (segment >= MerkleTree.SEGMENTS) {

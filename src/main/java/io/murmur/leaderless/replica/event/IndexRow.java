@@ -72,7 +72,7 @@ public record IndexRow(
                 && object.hasFieldExpiry()
                 && object.keyExpiryTime(_ -> true, Long.MIN_VALUE) == Expiry.NEVER;
         return new IndexRow(
-                expiresAt, ObjectDigest.of(object), object.encoded().length, valueBytes, provenance, onlyFieldsExpire);
+                expiresAt, ObjectDigest.of(object), object.encodedBytes(), valueBytes, provenance, onlyFieldsExpire);
     }
 
     /// Returns the field `expiresAt` of the index row of `object`.

@@ -59,6 +59,9 @@ public sealed interface ReplicaNotice extends Message {
     /// @param event the name of the keyspace event
     record KeyArrived(Key key, char eventClass, String event) implements ReplicaNotice {}
 
+    /// A merge was refused, because the node has too little memory for its result.
+    record TooLarge(int partition, Key key) implements ReplicaNotice {}
+
     /// The row of a key is damaged.
     record RowDamaged(int partition, Key key) implements ReplicaNotice {}
 

@@ -18,7 +18,7 @@ public enum Refusal {
     CLOCK_AHEAD,
     /// The causal context of the write contains events of this replica that the replica never created.
     FOREIGN_CONTEXT,
-    /// The stored object is corrupt: its checksum does not match.
+    /// The stored object is corrupt: its checksum does not match. Also refuses a merge whose result is too large.
     ROTTEN,
     /// The replica once held an event that it was asked to merge, but has dropped it. Either the event was deleted
     /// and purged, or it was lost. An anti-entropy exchange finds out which.

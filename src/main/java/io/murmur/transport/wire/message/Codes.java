@@ -80,6 +80,7 @@ final class Codes<E extends Enum<E>> {
             case OBJECT_UNLIKE_INDEX -> 2;
             case INDEX_UNREADABLE -> 3;
             case INDEX_UNLIKE_TREE -> 4;
+            case TOO_LARGE_TO_REPAIR -> 5;
         };
     }
 

@@ -24,7 +24,7 @@ final class Footprint {
     static long bytesOf(Key key, StoredObject object) {
         // A key has an object row and an index row, and one row in the dot index for each sibling.
         long rowBytes = 2L * (PREFIX_BYTES + key.length())
-                + object.encoded().length
+                + object.encodedBytes()
                 + IndexRow.of(object, ANY_PROVENANCE).encode().length;
         // Each value of a large collection is in its row and in the tree. The head does not know the number of rows.
         long elementBytes = object.hasRows() ? 2 * object.bytesWithRows() : 0;
