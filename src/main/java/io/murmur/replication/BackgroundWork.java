@@ -165,8 +165,7 @@ public final class BackgroundWork {
                         jobContext),
                 restoring,
                 new Audits(AuditSettings.DEFAULT, dialogues, jobContext),
-                new Pieces(
-                        new PieceMachine(pieceLimits, uncached, dialogues.openPermanent()), oversizedKeys, jobContext),
+                new Pieces(new PieceMachine(pieceLimits, cached, dialogues.openPermanent()), oversizedKeys, jobContext),
                 new Answers(
                         new Responder(exchangeSettings.safeguards()),
                         new ReplyShortener(pieceLimits, replicas.features()),

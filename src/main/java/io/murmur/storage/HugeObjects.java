@@ -45,7 +45,9 @@ final class HugeObjects {
         return object;
     }
 
-    private @Nullable StoredObject find(long digest) {
+    /// Returns the object with this digest if it is in memory, and otherwise null.
+    @Nullable
+    StoredObject find(long digest) {
         WeakReference<StoredObject> reference = objects.get(digest);
         return reference == null ? null : reference.get();
     }

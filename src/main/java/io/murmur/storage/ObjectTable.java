@@ -1,5 +1,6 @@
 package io.murmur.storage;
 
+import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -68,6 +69,11 @@ public final class ObjectTable {
     public StoredObject decoded(int partition, Key key, Function<byte[], StoredObject> decoder) throws StorageFailure {
         if (huge.has(key)) {
             synchronized (huge) {
+                // A check must read the stored row.
+                StoredObject shared = readMode == ReadMode.OFTEN ? findShared(partition, key) : null;
+                if (shared != null) {
+                    return shared;
+                }
                 byte[] row = object(partition, key);
                 if (row == null || row.length < StoredObject.HUGE_BYTES) {
                     huge.remove(key);
@@ -76,6 +82,11 @@ public final class ObjectTable {
             }
         }
         return decode(key, object(partition, key), decoder);
+    }
+
+    private @Nullable StoredObject findShared(int partition, Key key) throws StorageFailure {
+        byte[] index = indexRow(partition, key);
+        return index == null ? null : huge.find(IndexRow.decode(index).digest().content());
     }
 
     private StoredObject decode(Key key, byte @Nullable [] row, Function<byte[], StoredObject> decoder) {

@@ -44,24 +44,24 @@ final class HugeMergeIT {
     private Path folder;
 
     @Test
-    void repairsAMergeThatOutgrowsAMessage() throws Exception {
+    void repairsALargeMergeInPieces() throws Exception {
         try (MurmurFleet fleet = new MurmurFleet(Tools.MURMUR, folder, environment, SETTINGS)) {
-            fillBothSides(fleet, 7);
+            fillBothSides(fleet, 4);
             await("the replicas agree", LIMIT, () -> readEverywhere(fleet) && agree(fleet));
-            assertHasAllElementsWithMoreMemory(fleet, 7);
+            assertHasAllElementsWithMoreMemory(fleet, 4);
         }
     }
 
     @Test
     void namesAMergeThatOutgrowsTheHeap() throws Exception {
         try (MurmurFleet fleet = new MurmurFleet(Tools.MURMUR, folder, environment, SETTINGS)) {
-            fillBothSides(fleet, 11);
+            fillBothSides(fleet, 7);
             await("all replicas count the key", LIMIT, () -> readEverywhere(fleet) && allCountTheKey(fleet));
             String report = Tools.run(LIMIT.toSeconds(), Tools.MURMUR, "verify", "--address", fleet.httpServer(2))
                     .output();
             assertAllRun(fleet);
             assertTrue(report.contains("murmur-0: too large to repair, key \"list\""), report);
-            assertHasAllElementsWithMoreMemory(fleet, 11);
+            assertHasAllElementsWithMoreMemory(fleet, 7);
         }
     }
 
@@ -148,17 +148,17 @@ final class HugeMergeIT {
         }
     }
 
-    /// The small heap does not allow a read of the whole list.
+    /// A list that has outgrown the small heap is repaired now.
     private void assertHasAllElementsWithMoreMemory(MurmurFleet fleet, int count) throws IOException {
         IntStream.range(0, fleet.size()).forEach(fleet::kill);
         start(fleet, "1500m");
         await("the replicas agree", LIMIT, () -> agree(fleet));
         assertEquals(String.valueOf(2 * count), call(fleet, 2, "LLEN", KEY));
-        List<String> stored = IntStream.range(0, 2 * count)
-                .mapToObj(index -> call(fleet, 2, "LINDEX", KEY, String.valueOf(index)))
-                .toList();
-        for (int index = 0; index < count; index++) {
-            assertTrue(stored.contains(element(0, index)) && stored.contains(element(1, index)), "element " + index);
+        for (int node = 0; node < 2; node++) {
+            for (int index = 0; index < count; index++) {
+                String position = call(fleet, 2, "LPOS", KEY, element(node, index));
+                assertTrue(position.matches("\\d+"), position);
+            }
         }
     }
 

@@ -1,6 +1,5 @@
 package io.murmur.sim;
 
-import io.murmur.machine.Safeguard;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.hyperloglog.HyperLogLog;
 import io.murmur.encoding.hyperloglog.RedisForm;
@@ -22,6 +21,7 @@ import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
 import io.murmur.sim.check.Conditions;
 import io.murmur.sim.check.part.AdditionsAreCounted;
@@ -65,8 +65,9 @@ final class SimClient {
         this.origin = origin;
         this.random = cluster.world().stream();
         this.left = cluster.options().operationsPerClient();
-        this.clockOffsetMillis =
-                cluster.world().retriesLate() && cluster.copiesAllOperations() ? CLOCK_OFFSETS_MILLIS[random.nextInt(CLOCK_OFFSETS_MILLIS.length)] : 0;
+        this.clockOffsetMillis = cluster.world().retriesLate() && cluster.copiesAllOperations()
+                ? CLOCK_OFFSETS_MILLIS[random.nextInt(CLOCK_OFFSETS_MILLIS.length)]
+                : 0;
     }
 
     private OperationId nextId() {
@@ -515,7 +516,8 @@ final class SimClient {
 
     /// Returns whether filled replicas must do without their clocks. Seeds with [PinnedSeed#byClock] are exempt.
     private boolean ignoresClocks() {
-        return cluster.copiesAllOperations() && (cluster.world().retriesLate() || cluster.safeguards().has(Safeguard.COPY_OPERATIONS));
+        return cluster.copiesAllOperations()
+                && (cluster.world().retriesLate() || cluster.safeguards().has(Safeguard.COPY_OPERATIONS));
     }
 
     /// Returns whether a request must succeed in a run with moves. The replicas of a key change, so all nodes must

@@ -66,7 +66,9 @@ public final class Answers {
     /// @param surveyResult the result of the survey, or null if the request needed none
     /// @return the reply
     SyncReply answer(NodeId to, SyncRequest request, @Nullable SurveyAnswer surveyResult) {
-        Holdings holdings = request instanceof SyncRequest.SendMissing || request instanceof SyncRequest.SendDeltas
+        Holdings holdings = request instanceof SyncRequest.SendMissing
+                        || request instanceof SyncRequest.SendDeltas
+                        || request instanceof SyncRequest.SendPiece
                 ? sources.missed()
                 : sources.holdings();
         SyncReply answer = responder.answer(request, surveyResult, holdings);

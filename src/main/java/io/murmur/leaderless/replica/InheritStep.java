@@ -1,9 +1,9 @@
 package io.murmur.leaderless.replica;
 
-import io.murmur.cluster.namespace.Namespaces;
-import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;

@@ -7,7 +7,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 
 /// The size up to which a write may fill an object of a `passive` namespace. Such a write is acknowledged from one
-/// disk, and only repair copies it. Each replica may fill the whole limit, so merges have a higher one.
+/// disk, and only repair copies it. Each replica may fill the whole limit, so merges need a limit too.
 ///
 /// Removals ignore both limits, so a key that is already too large can shrink.
 ///
@@ -22,11 +22,10 @@ public record RepairLimit(long bytesMax, long mergedBytesMax) {
     /// An upper bound for the encoding of a sibling without its content.
     private static final long SIBLING_BYTES = 128;
 
-    /// Returns the limit for nodes that send and accept messages up to the given size. That is a sixth of the heap,
-    /// and a merge may reach a fifth. The node holds its values, its encoding and its write, and may be reading or
-    /// receiving it meanwhile.
+    /// Returns the limit for nodes that send and accept messages up to the given size. That is a sixth of the heap.
+    /// While a node stores and serves an object, it holds up to five copies.
     public static RepairLimit forMessages(long messageBytesMax) {
-        return new RepairLimit(messageBytesMax - RESERVED_BYTES, messageBytesMax * 6 / 5);
+        return new RepairLimit(messageBytesMax - RESERVED_BYTES, messageBytesMax);
     }
 
     /// Returns whether a merge must be refused, because the node has too little memory to store its result.

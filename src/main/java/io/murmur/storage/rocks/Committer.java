@@ -199,10 +199,14 @@ public final class Committer implements AutoCloseable {
         long nextChain = chain + 1;
         batch.put(Family.META, Keys.chain(), chainRow(nextChain, syncedChain));
         long start = System.nanoTime();
-        database.write(batch.toBatch(), sync);
+        int bytes = batch.size();
+        byte[] encoded = batch.toBatch();
+        // Otherwise the batch would keep its large values alive until the next write.
+        batch.reset();
+        database.write(encoded, sync);
         chain = nextChain;
         syncedChain = sync ? nextChain : syncedChain;
-        counters.recordCommit(requestCount, batch.size(), sync, System.nanoTime() - start);
+        counters.recordCommit(requestCount, bytes, sync, System.nanoTime() - start);
     }
 
     /// Puts the requests into one batch.

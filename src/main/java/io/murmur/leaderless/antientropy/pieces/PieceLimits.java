@@ -1,7 +1,7 @@
 package io.murmur.leaderless.antientropy.pieces;
 
-import io.murmur.leaderless.replica.RepairLimit;
 import io.murmur.leaderless.antientropy.message.LargeObject;
+import io.murmur.leaderless.replica.RepairLimit;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 
