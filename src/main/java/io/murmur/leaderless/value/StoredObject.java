@@ -6,7 +6,6 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Value;
-import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// because only reads take the time into account.
 ///
 /// Objects are immutable and may be shared between threads. The encoded form is cached, because storage, digests and
-/// the messages to other replicas all need it. That doubles the memory, so a [huge][#HUGE_BYTES] object gives its
-/// encoding up when the heap runs short.
+/// the messages to other replicas all need it. That doubles the memory, so the largest objects are encoded
+/// each time instead.
 public final class StoredObject {
 
     /// The state of a key that was never written.
@@ -34,6 +33,9 @@ public final class StoredObject {
 
     /// The length of an encoding from which a few copies of it can fill a small heap.
     public static final int HUGE_BYTES = 4 << 20;
+
+    /// The longest encoding that is cached. It has room for the largest value that the default settings allow.
+    private static final int CACHED_BYTES_MAX = 17 << 20;
 
     private static final Comparator<Sibling> LAST_WRITER_FIRST =
             ((Comparator<Sibling>) Sibling::compareByWriteOrder).reversed();
@@ -53,7 +55,6 @@ public final class StoredObject {
     private final @Nullable KeyType onlyType;
 
     private volatile byte @Nullable [] encoded;
-    private volatile @Nullable SoftReference<byte[]> hugeEncoded;
     /// The length of the encoding, or 0 if it is not known yet.
     private int encodedBytes;
     private @Nullable ObjectDigest digest;
@@ -411,25 +412,15 @@ public final class StoredObject {
     /// caller must not modify it.
     public byte[] encoded() {
         byte[] bytes = encoded;
-        if (bytes != null) {
-            return bytes;
-        }
-        return valueBytes < HUGE_BYTES && hugeEncoded == null ? cache(ObjectCodec.encode(this)) : encodeOnce();
-    }
-
-    /// Threads that need the encoding at the same time share one array.
-    private synchronized byte[] encodeOnce() {
-        SoftReference<byte[]> kept = hugeEncoded;
-        byte[] bytes = kept == null ? encoded : kept.get();
         return bytes == null ? cache(ObjectCodec.encode(this)) : bytes;
     }
 
     private byte[] cache(byte[] bytes) {
         encodedBytes = bytes.length;
-        if (bytes.length < HUGE_BYTES) {
+        if (bytes.length <= CACHED_BYTES_MAX) {
             encoded = bytes;
-        } else {
-            hugeEncoded = new SoftReference<>(bytes);
+        } else if (contentDigest == 0) {
+            contentDigest = ObjectDigest.contentOf(bytes);
         }
         return bytes;
     }
