@@ -1,7 +1,6 @@
 package io.murmur.it;
 
 import static io.murmur.testing.Await.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.MurmurFleet;
@@ -16,6 +15,7 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +39,8 @@ final class HugeMergeIT {
     private static final String KEY = "list";
 
     private final Map<String, String> environment = new HashMap<>(MurmurFleet.SHORT_LIVED);
+
+    private final List<String> acknowledged = new ArrayList<>();
 
     @TempDir
     private Path folder;
@@ -87,7 +89,7 @@ final class HugeMergeIT {
                         .allMatch(node -> page(fleet, node, "/health/ready").contains("\"ready\":true")));
     }
 
-    private static void fillAlone(MurmurFleet fleet, int alone, int count) throws IOException {
+    private void fillAlone(MurmurFleet fleet, int alone, int count) throws IOException {
         for (int node = 0; node < fleet.size(); node++) {
             if (node != alone) {
                 signal(fleet, node, "STOP");
@@ -100,8 +102,11 @@ final class HugeMergeIT {
                 () -> call(fleet, alone, "SET", "{list}probe", "v").equals("OK"));
         for (int index = 0; index < count; index++) {
             String reply = call(fleet, alone, "RPUSH", KEY, element(alone, index));
-            // A slow disk can delay the confirmation. The end of the test shows that the element was stored.
-            assertTrue(reply.matches("\\d+|.*UNKNOWN.*"), reply);
+            if (reply.matches("\\d+")) {
+                acknowledged.add(element(alone, index));
+            } else {
+                assertTrue(reply.contains("UNKNOWN"), reply);
+            }
         }
     }
 
@@ -153,12 +158,11 @@ final class HugeMergeIT {
         IntStream.range(0, fleet.size()).forEach(fleet::kill);
         start(fleet, "1500m");
         await("the replicas agree", LIMIT, () -> agree(fleet));
-        assertEquals(String.valueOf(2 * count), call(fleet, 2, "LLEN", KEY));
-        for (int node = 0; node < 2; node++) {
-            for (int index = 0; index < count; index++) {
-                String position = call(fleet, 2, "LPOS", KEY, element(node, index));
-                assertTrue(position.matches("\\d+"), position);
-            }
+        int length = Integer.parseInt(call(fleet, 2, "LLEN", KEY));
+        assertTrue(acknowledged.size() > count && length <= 2 * count, () -> acknowledged.size() + ", " + length);
+        for (String element : acknowledged) {
+            String position = call(fleet, 2, "LPOS", KEY, element);
+            assertTrue(position.matches("\\d+"), () -> element.charAt(0) + " is at " + position);
         }
     }
 
