@@ -34,6 +34,7 @@ record CopiedDisks(Cluster cluster, Writers writers, Inspection inspection) {
 
         for (int node : copied) {
             Files.move(cluster.fleet().dataDirectory(node), cluster.placeFor("newer", node));
+            Files.createDirectory(cluster.fleet().dataDirectory(node));
             cluster.replaceDisk(node, cluster.placeFor("copy", node));
             cluster.start(node);
         }

@@ -398,21 +398,29 @@ public final class NodeReport implements NodeView {
                 formed.epoch(),
                 formed.partitionMap(),
                 current.agreed().namespaces(),
-                Stream.concat(current.agreed().overruled().stream(), adviceForAbsentFounders(current.known()))
+                Stream.concat(current.agreed().overruled().stream(), adviceForCluster(current))
                         .toList());
     }
 
-    /// A founder warns of its configuration itself. While it is absent, the first reachable member does that.
-    private Stream<String> adviceForAbsentFounders(KnownCluster known) {
+    /// Returns the warnings that concern the whole cluster, if this node is the first reachable member.
+    private Stream<String> adviceForCluster(Membership current) {
+        KnownCluster known = current.known();
         FormedCluster formed = known.formed();
         NodeId self = localIdentity.self().node();
-        return loneFounders.get().stream()
-                .filter(founder -> !founder.node().equals(self) && !known.isReachable(founder.node()))
-                .filter(_ -> formed.members().stream()
-                        .map(FormedCluster.Member::node)
-                        .takeWhile(node -> !node.equals(self))
-                        .noneMatch(known::isReachable))
-                .map(founder -> Founders.configurationAdvice(founder.name(), formed));
+        if (formed.members().stream()
+                .map(FormedCluster.Member::node)
+                .takeWhile(node -> !node.equals(self))
+                .anyMatch(known::isReachable)) {
+            return Stream.empty();
+        }
+        // A founder that is present warns of its configuration itself.
+        return Stream.concat(
+                loneFounders.get().stream()
+                        .filter(founder -> !founder.node().equals(self) && !known.isReachable(founder.node()))
+                        .map(founder -> Founders.configurationAdvice(founder.name(), formed)),
+                current.agreed().namespaces().all().stream()
+                        .filter(namespace -> namespace.changes().isSuspended())
+                        .map(namespace -> namespace.changes().suspensionAdvice(namespace.name())));
     }
 
     @Override

@@ -81,6 +81,12 @@ final class SuspendedFeedPathTest {
             nodes.plan(1, "apply " + folder.resolve("applied.conf") + " --check")
                     .assertIs(0, "matches");
             assertTrue(nodes.ask(1, "KV.CHANGES").matches(SUSPENDED));
+            nodes.plan(1, "apply " + folder.resolve("applied.conf") + " --keep-protections")
+                    .assertIs(0, "deleted unless you set changes = 1h");
+            await(
+                    "status warns",
+                    () -> String.valueOf(nodes.node(1).view().agreement())
+                            .contains("To keep it, set changes=1h again"));
             set(nodes, 1, "paid");
             backUp(nodes, 1, "create");
 

@@ -170,8 +170,14 @@ final class Omissions {
     }
 
     private void noteKept(String name, Map<String, String> kept, String advice) {
+        String changes = kept.getOrDefault(SettingsText.CHANGES, "");
         notes.add("The namespace " + name + " keeps " + String.join(" ", RuleChanges.pairs(kept))
-                + ", which the configuration omits. " + advice + ".");
+                + ", which the configuration omits. "
+                + (changes.startsWith(Retention.SUSPENDED_PREFIX)
+                        ? "Its feed will be deleted unless you set changes = "
+                                + changes.substring(Retention.SUSPENDED_PREFIX.length())
+                        : advice)
+                + ".");
     }
 
     private static Map<String, String> valuesOf(Rules rules, String name) {

@@ -76,7 +76,7 @@ record RowChoice(RowDisputes rows, List<String> trusted) {
         return replica.node() + "=" + dispute.namespace() + "/" + dispute.partition();
     }
 
-    /// Returns the report, which is empty if all rows were compared and are equal.
+    /// Returns the report, which is empty if all rows were compared and are equal, and no node is trusted.
     String text() {
         StringBuilder text = new StringBuilder();
         if (rows.unfinished() > 0) {
@@ -87,7 +87,10 @@ record RowChoice(RowDisputes rows, List<String> trusted) {
         if (!rows.uncompared().isEmpty()) {
             text.append("Some rows of ")
                     .append(Texts.joinWithAnd(rows.uncompared()))
-                    .append(" could not be compared.\n");
+                    .append(" could not be compared, for example because the replicas stopped at different times.\n");
+        }
+        if (rows.disputes().isEmpty() && !trusted.isEmpty()) {
+            text.append("No rows contradict each other, so --trust has no effect.\n");
         }
         for (int index = 0; index < rows.disputes().size(); index++) {
             Dispute dispute = rows.disputes().get(index);

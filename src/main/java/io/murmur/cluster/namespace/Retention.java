@@ -34,6 +34,12 @@ public record Retention(long millis, long bytesMax, boolean isSuspended) {
         return new Retention(millis, bytesMax, true);
     }
 
+    /// Tells an operator how to keep the suspended feed of a namespace.
+    public String suspensionAdvice(String namespace) {
+        return "the change feed of the namespace " + namespace + " is suspended, and is deleted " + durationWord()
+                + " after the suspension. To keep it, set changes=" + durationWord() + " again";
+    }
+
     /// Returns the value of the setting `changes` for a feed that is on or suspended.
     public String settingWord() {
         return (isSuspended ? SUSPENDED_PREFIX : "") + durationWord();

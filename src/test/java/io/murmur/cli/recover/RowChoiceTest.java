@@ -44,6 +44,13 @@ final class RowChoiceTest {
     }
 
     @Test
+    void saysWhenAChoiceHasNoEffect() {
+        RowChoice choice = new RowChoice(new RowDisputes(0, List.of(), List.of()), List.of("n1"));
+
+        assertTrue(choice.text().contains("--trust has no effect"), choice.text());
+    }
+
+    @Test
     void refusesAChoiceThatNamesNoReplica() throws CommandFailed {
         List<String> nodes = List.of("n1", "n2", "n3");
         trusting("n3", "n1=orders/2").check(nodes);
