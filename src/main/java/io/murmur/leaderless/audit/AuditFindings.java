@@ -1,5 +1,6 @@
 package io.murmur.leaderless.audit;
 
+import io.murmur.machine.Key;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.leaderless.audit.AuditReport.DifferingKey;
 import io.murmur.leaderless.audit.AuditReport.Found;
@@ -119,8 +120,9 @@ final class AuditFindings {
         }
 
         private boolean differs(Found found) {
-            return keys.stream()
-                    .anyMatch(differing -> differing.key().equals(found.flaw().key()));
+            Key key = found.flaw().key();
+            return key != null
+                    && keys.stream().anyMatch(differing -> differing.key().equals(key));
         }
 
         private AuditReport.Partition report() {

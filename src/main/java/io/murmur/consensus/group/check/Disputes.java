@@ -48,8 +48,8 @@ public final class Disputes {
         Map<NodeId, Dispute> refusals = new TreeMap<>(latest);
         refusals.values().removeIf(other -> other.term() != dispute.term() || other.index() != dispute.index());
         if (dispute.versions().stream()
-                .anyMatch(version -> raft.isMajority(node -> refusals.get(node) instanceof Dispute other
-                        && other.versions().contains(version)))) {
+                .anyMatch(version -> raft.isMajority(node -> refusals.containsKey(node)
+                        && refusals.get(node).versions().contains(version)))) {
             return Outcome.LEADER_IS_WRONG;
         }
         if (!mayLeaderWin(dispute.index(), refusals)) {
