@@ -471,6 +471,18 @@ public enum Safeguard {
     /// does not replace the acknowledged value on the other replicas.
     CHECK_ROWS_BEFORE_APPEND,
 
+    /// A follower also checks an entry against rows that it has only in its log. Protects: a leader cannot commit a
+    /// refused entry by restarting.
+    CHECK_UNAPPLIED_ROWS,
+
+    /// A snapshot does not replace a row that its receiver already has from the same log entry. Protects: a leader
+    /// cannot take the majority from the right version of a row.
+    SNAPSHOT_KEEPS_OWN_COPY,
+
+    /// A leader wins a tie only if a majority has answered, and no other version of a row has more replicas than its
+    /// own. Protects: followers that agree never give way to the leader alone.
+    TIE_NEEDS_EQUAL_VOTES,
+
     /// A replica whose rows a regular comparison has outvoted replaces them, even if it leads.
     REPAIR_OUTVOTED_ROWS,
 

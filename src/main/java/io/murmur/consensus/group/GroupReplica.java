@@ -135,8 +135,8 @@ public final class GroupReplica {
         this.results = state.results().copy();
         this.local = new LocalReplica(raft, engine, rows, state.pageTerm(), settings, random);
         this.patches = new PatchReader(raft, rows, state.pageTerm(), settings.environment(), settings.safeguards());
-        this.checker = new EntryChecker(raft, rows, patches);
-        this.disputes = new Disputes(raft);
+        this.checker = new EntryChecker(raft, rows, patches, settings.safeguards());
+        this.disputes = new Disputes(raft, settings.safeguards());
         this.sizes = new SizeReports(rows, settings.environment());
         if (settings.safeguards().has(Safeguard.CHECK_ROWS_BEFORE_APPEND)) {
             raft.requireChecks(Change::hasChecks);
@@ -422,7 +422,7 @@ public final class GroupReplica {
     public void applySnapshotPage(Page page, GroupStep step) {
         SnapshotReceiver receiver = snapshot;
         if (receiver != null && raft.needsSnapshot() && receiver.term == raft.term()) {
-            if (receiver.apply(page, step)) {
+            if (receiver.apply(page, hasVoteOnRows(), step)) {
                 sizes.withdraw();
                 checker.reset();
                 local.onSnapshotPage(patches.onSnapshotPage(page.end()));
@@ -437,6 +437,15 @@ public final class GroupReplica {
             }
             tick(step);
         }
+    }
+
+    /// Returns whether this replica's rows are as trustworthy as the leader's, and a majority will decide between the
+    /// two. After a loss of data, an equal log index need not mean the same entry.
+    private boolean hasVoteOnRows() {
+        return raft.isMember()
+                && !raft.hasWrongRows()
+                && !raft.isLossAccepted()
+                && settings.environment().mayCheckRows();
     }
 
     /// Returns whether a complete snapshot has been fetched but not yet stored. The owner must then store the rows
@@ -622,13 +631,16 @@ public final class GroupReplica {
     /// Brings this replica up to date with its Raft log. Ends or starts a [LeaderTerm] if the role has changed,
     /// applies the newly committed entries, and sends the replies that have become due.
     private void advance(GroupStep step) {
-        do {
+        boolean hasProgressed = true;
+        while (hasProgressed) {
             try {
                 followLog(step);
+                hasProgressed = checkNextEntry(step);
             } catch (WrongBase _) {
                 distrustRows(step);
             }
-        } while (checkNextEntry(step));
+        }
+        checker.onApplied(appliedIndex);
         local.onApplied(appliedIndex, wallMillis);
         if (leaderTerm != null) {
             leaderTerm.sendDue(appliedIndex, wallMillis, results, step);
@@ -639,7 +651,8 @@ public final class GroupReplica {
     /// Checks the entry that this follower is about to append, if there is one. Returns whether it was appended.
     private boolean checkNextEntry(GroupStep step) {
         LogEntry entry = raft.uncheckedEntry();
-        if (entry == null || !step.mayWrite()) {
+        // The log may not continue a fetched snapshot until that is installed.
+        if (entry == null || !step.mayWrite() || hasSnapshot()) {
             return false;
         }
         EntryChecker.Verdict verdict = checker.check(entry, appliedIndex, step);

@@ -83,7 +83,7 @@ class SnapshotTransferTest {
         if (page != null && arrives) {
             rowsSent += page.changes().size()
                     + (page.range() == null ? 0 : page.range().rows().size());
-            fetch.apply(page, step);
+            fetch.apply(page, false, step);
             taken = page.number();
         }
     }

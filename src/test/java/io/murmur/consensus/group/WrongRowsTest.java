@@ -14,6 +14,7 @@ import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests which replica gives way when a write is based on a row that the replicas disagree about.
@@ -39,7 +41,11 @@ final class WrongRowsTest {
 
     /// Starts a group whose first replica leads, and has set `k` to "right".
     private RestartingReplica start(int replicas) {
-        all = RestartingReplica.group(replicas, Safeguards.ALL);
+        return start(replicas, Safeguards.ALL);
+    }
+
+    private RestartingReplica start(int replicas, Safeguards safeguards) {
+        all = RestartingReplica.group(replicas, safeguards);
         all.forEach(replica -> replica.mayCheckRows = true);
         all.getFirst().campaign();
         assertEquals(Replies.OK, all.getFirst().execute("SET", "k", "right"));
@@ -187,6 +193,94 @@ final class WrongRowsTest {
         all.get(3).restart();
         IntStream.range(0, 5).forEach(_ -> first.settle());
         assertAllHave("right");
+    }
+
+    @Test
+    void leaderAloneOverrulesTwoFollowersWithoutTheSafeguard() {
+        RestartingReplica first = start(5, Safeguards.without(Safeguard.TIE_NEEDS_EQUAL_VOTES));
+        spoil(0, "wrong");
+        all.subList(3, 5).forEach(one -> one.isUp = false);
+        assertNull(first.execute("APPEND", "k", "!"));
+        outlastTie();
+        assertAllHave("wrong!");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, right", "false, wrong!"})
+    void refusedEntryIsCheckedAfterAllHaveRestarted(boolean hasSafeguard, String expected) {
+        RestartingReplica first =
+                start(3, hasSafeguard ? Safeguards.ALL : Safeguards.without(Safeguard.CHECK_UNAPPLIED_ROWS));
+        // No checkpoint has this version of the row, so nobody knows after the restart that it is committed.
+        first.execute("SET", "k", "right");
+        spoil(0, "wrong");
+        appendAloneAndRestartAll();
+        assertAllHave(expected);
+    }
+
+    @Test
+    void inheritedEntryFitsPatchesThatAreOnlyInTheLog() {
+        RestartingReplica first = start(3);
+        String large = "x".repeat(5_000);
+        first.execute("SET", "k", large);
+        first.execute("APPEND", "k", "?");
+        appendAloneAndRestartAll();
+
+        assertTrue(first.replica.isLeader());
+        assertAllHave(large + "?!");
+    }
+
+    private void appendAloneAndRestartAll() {
+        all.subList(1, 3).forEach(one -> one.isUp = false);
+        assertNull(all.getFirst().execute("APPEND", "k", "!"));
+        all.forEach(RestartingReplica::restart);
+        all.getFirst().campaign();
+        IntStream.range(0, 3).forEach(_ -> all.getFirst().settle());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, newer", "false, wrong!"})
+    void snapshotLeavesTheRowsOfAnInterruptedTransferTheirVote(boolean hasSafeguard, String expected) {
+        RestartingReplica first =
+                start(3, hasSafeguard ? Safeguards.ALL : Safeguards.without(Safeguard.SNAPSHOT_KEEPS_OWN_COPY));
+        RestartingReplica lagging = leaveBehindWith("newer");
+        lagging.pagesAllowed = 1;
+        lagging.restart();
+        first.settle();
+        assertEquals(first.rows.get(KEY), lagging.rows.get(KEY));
+        lagging.checkpoint();
+
+        spoil(0, "wrong");
+        fill(lagging);
+        first.execute("APPEND", "k", "!");
+        IntStream.range(0, 3).forEach(_ -> first.settle());
+        assertAllHave(expected);
+    }
+
+    /// The two cases look the same to every replica, so no rule could choose the right row in both.
+    @ParameterizedTest
+    @CsvSource({"0, wrong!", "1, newer!"})
+    void leaderWinsIfOnlyItAndOneFollowerHaveEverHadTheRow(int wrongPlace, String expected) {
+        RestartingReplica first = start(3);
+        RestartingReplica lagging = leaveBehindWith("newer");
+        spoil(wrongPlace, "wrong");
+        fill(lagging);
+        first.execute("APPEND", "k", "!");
+        IntStream.range(0, 3).forEach(_ -> first.settle());
+        assertAllHave(expected);
+    }
+
+    /// Stops the third replica, and writes a value whose entry the others discard.
+    private RestartingReplica leaveBehindWith(String text) {
+        all.get(2).isUp = false;
+        all.getFirst().execute("SET", "k", text);
+        all.subList(0, 2).forEach(RestartingReplica::checkpoint);
+        return all.get(2);
+    }
+
+    private void fill(RestartingReplica lagging) {
+        lagging.pagesAllowed = Integer.MAX_VALUE;
+        lagging.restart();
+        IntStream.range(0, 3).forEach(_ -> lagging.settle());
     }
 
     @Test

@@ -62,9 +62,9 @@ public record RaftSeeds(
             seed -> ShardSimulation.runWithWrongRows(seed, Safeguards.ALL),
             4,
             Map.ofEntries(
-                    Map.entry(WrongRowWorkload.WRITES, 2_000L),
-                    Map.entry(PatchWorkload.WRONG_ROWS, 40L),
-                    Map.entry(WrongRowWorkload.FOUND, 15L)));
+                    Map.entry(WrongRowWorkload.WRITES, 2_500L),
+                    Map.entry(PatchWorkload.WRONG_ROWS, 45L),
+                    Map.entry(WrongRowWorkload.FOUND, 11L)));
 
     static final RaftSeeds WITH_ROW_CHECKS = new RaftSeeds(
             Seeds.of(4, 24),

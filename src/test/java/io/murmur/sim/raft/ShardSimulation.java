@@ -560,10 +560,12 @@ final class ShardSimulation {
         }
     }
 
-    /// In a run with patches, may crash a node that has just read a page of rows, as both sides of a snapshot
-    /// transfer do. The receivers restart after their next checkpoint.
+    /// In a run with patches, and in every second one with wrong rows, may crash a node that has just read a page of
+    /// rows, as both sides of a snapshot transfer do. The receivers restart after their next checkpoint.
     void interruptTransfer(ShardNode reader) {
-        if (hasPatches && world.nanos() < FAULTS_NANOS && random.nextInt(40) == 0) {
+        if ((hasPatches || (hasWrongRows && seed % 2 == 1))
+                && world.nanos() < FAULTS_NANOS
+                && random.nextInt(40) == 0) {
             world.after(0, () -> crash(reader));
             world.after(
                     random.nextLong(8 * STEP_NANOS),

@@ -29,7 +29,7 @@ final class WrongRowSimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CHECK_ROWS_BEFORE_APPEND", "REPAIR_OUTVOTED_ROWS"})
+    @EnumSource(names = {"CHECK_ROWS_BEFORE_APPEND", "SNAPSHOT_KEEPS_OWN_COPY", "REPAIR_OUTVOTED_ROWS"})
     void detectsDisabledSafeguard(Safeguard off) {
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
                 .anyMatch(seed -> !ShardSimulation.runWithWrongRows(seed, Safeguards.without(off))

@@ -20,7 +20,8 @@ import java.util.SplittableRandom;
 /// version may reach another replica or the reply to a write. Some strings are written only at the beginning, so that
 /// only a comparison can find them.
 ///
-/// A row becomes wrong only if the other replicas have it on disk. Otherwise there may be no majority for it.
+/// A row becomes wrong only if the other replicas have it on disk, even as part of an unfinished snapshot. Otherwise
+/// there may be no majority for it, see `WrongRowsTest#leaderWinsIfOnlyItAndOneFollowerHaveEverHadTheRow`.
 final class WrongRowWorkload {
 
     // The names of the counters.

@@ -5,6 +5,8 @@ import io.murmur.consensus.group.message.GroupMessage.RowVersion;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -32,11 +34,13 @@ public final class Disputes {
     private record Tie(Dispute dispute, long endNanos) {}
 
     private final RaftReplica raft;
+    private final Safeguards safeguards;
     private final Map<NodeId, Dispute> latest = new TreeMap<>();
     private final Map<NodeId, Tie> ties = new TreeMap<>();
 
-    public Disputes(RaftReplica raft) {
+    public Disputes(RaftReplica raft, Safeguards safeguards) {
         this.raft = raft;
+        this.safeguards = safeguards;
     }
 
     /// Records a dispute, which a follower repeats whenever the entry is resent.
@@ -52,7 +56,7 @@ public final class Disputes {
                         && refusals.get(node).versions().contains(version)))) {
             return Outcome.LEADER_IS_WRONG;
         }
-        if (!mayLeaderWin(dispute.index(), refusals)) {
+        if (safeguards.has(Safeguard.TIE_NEEDS_EQUAL_VOTES) && !mayLeaderWin(dispute.index(), refusals)) {
             ties.keySet().removeAll(refusals.keySet());
             return Outcome.OPEN;
         }

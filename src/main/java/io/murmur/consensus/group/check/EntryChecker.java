@@ -12,6 +12,8 @@ import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.state.Change;
 import io.murmur.consensus.raft.LogEntry;
 import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// Compares the [RowCheck]s of a new entry with a follower's rows, before the follower appends the entry. Not
 /// thread-safe.
 ///
-/// A check is true from its `sinceIndex` up to the entry. So the follower needs no view of its uncommitted entries: it
-/// can use its rows as soon as it has applied that index, which the leader had committed before it sent the entry.
+/// A check is true from its `sinceIndex` up to the entry. The follower has usually applied that index, which the leader
+/// had committed before it sent the entry. Otherwise it takes the rows from its log ([LoggedRows]).
 public final class EntryChecker {
 
     /// What the follower has to do with an entry.
@@ -48,21 +50,26 @@ public final class EntryChecker {
     private final RaftReplica raft;
     private final Rows rows;
     private final PatchReader patches;
+    private final LoggedRows loggedRows;
+    private final Safeguards safeguards;
     private final BytesWriter scratch = new BytesWriter(64);
     private @Nullable Progress progress;
 
     /// The last entry that this replica has refused, or null.
     private @Nullable Refusal refusal;
 
-    public EntryChecker(RaftReplica raft, Rows rows, PatchReader patches) {
+    public EntryChecker(RaftReplica raft, Rows rows, PatchReader patches, Safeguards safeguards) {
         this.raft = raft;
         this.rows = rows;
         this.patches = patches;
+        this.loggedRows = new LoggedRows(raft, rows, patches);
+        this.safeguards = safeguards;
     }
 
     /// Checks an entry that directly follows the matching part of the log.
     ///
     /// @param appliedIndex the index of the last entry that the rows include
+    /// @throws io.murmur.consensus.group.patch.WrongBase if a patch of an earlier entry does not fit its row
     public Verdict check(LogEntry entry, long appliedIndex, GroupStep step) {
         if (raft.hasWrongRows() || appliedIndex >= entry.index()) {
             return Verdict.ACCEPT;
@@ -70,9 +77,12 @@ public final class EntryChecker {
         Progress current = progress != null && progress.index() == entry.index() && progress.term() == entry.term()
                 ? progress
                 : new Progress(entry.index(), entry.term(), RowCheck.allOf(entry), new ArrayList<>());
-        current.remaining()
-                .removeIf(
-                        check -> check.sinceIndex() > appliedIndex || compare(check, entry, current.differing(), step));
+        if (!safeguards.has(Safeguard.CHECK_UNAPPLIED_ROWS)) {
+            current.remaining().removeIf(check -> check.sinceIndex() > appliedIndex);
+        }
+        loggedRows.dropIfOutdated(appliedIndex);
+        current.remaining().forEach(check -> loggedRows.include(Math.min(check.sinceIndex(), entry.index() - 1)));
+        current.remaining().removeIf(check -> compare(check, entry, current.differing(), step));
         progress = current.remaining().isEmpty() ? null : current;
         if (progress != null) {
             return Verdict.WAIT;
@@ -83,7 +93,7 @@ public final class EntryChecker {
     /// Adds this replica's version to `differing` if it fails the check. Returns false if the row has to be loaded.
     private boolean compare(RowCheck check, LogEntry entry, List<RowVersion> differing, GroupStep step) {
         try {
-            Row row = rows.findInMemory(check.key());
+            Row row = loggedRows.findInMemory(check.key());
             int checksum = RowCheck.checksumOf(row, scratch);
             if (checksum != check.checksum() && !patches.isAhead(row, entry)) {
                 differing.add(new RowVersion(check.position(), checksum));
@@ -135,9 +145,15 @@ public final class EntryChecker {
         return refusal != null && refusal.index() == decision.index() && decision.term() == raft.term();
     }
 
+    /// Frees the rows that were taken from the log, once their entries are applied.
+    public void onApplied(long appliedIndex) {
+        loggedRows.dropIfOutdated(appliedIndex);
+    }
+
     /// Forgets all findings, because the rows are being replaced.
     public void reset() {
         progress = null;
         refusal = null;
+        loggedRows.clear();
     }
 }

@@ -14,7 +14,10 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -82,14 +85,16 @@ public final class SnapshotReceiver {
 
     /// Applies a page to the rows. Ignores any page other than the expected next one.
     ///
+    /// @param keepsOwnCopies whether a local row stays if the page has a row of the same key and log index. The two
+    ///     differ only if one of them is wrong, and the leader's must not gain a vote by replacing the other
     /// @return whether the page was applied
-    public boolean apply(Page page, RaftStep step) {
+    public boolean apply(Page page, boolean keepsOwnCopies, RaftStep step) {
         if (page.transferId() != transferId || page.previous() != appliedPage || end != null) {
             return false;
         }
         appliedPage = page.number();
         if (page.range() != null) {
-            replaceRange(page.range());
+            replaceRange(page.range(), keepsOwnCopies && safeguards.has(Safeguard.SNAPSHOT_KEEPS_OWN_COPY));
         }
         page.changes().forEach((key, row) -> {
             if (row == null) {
@@ -108,15 +113,21 @@ public final class SnapshotReceiver {
         return true;
     }
 
-    private void replaceRange(Range range) {
+    private void replaceRange(Range range, boolean keepsOwnCopies) {
         TreeSet<Key> leaderKeys = new TreeSet<>(range.unchangedKeys());
         range.rows().forEach(keyedRow -> leaderKeys.add(keyedRow.key()));
-        removeStaleRows(range, leaderKeys);
-        range.rows().forEach(keyedRow -> rows.put(keyedRow.key(), keyedRow.row()));
+        Map<Key, Long> ownIndexes = removeStaleRows(range, leaderKeys);
+        for (KeyedRow sent : range.rows()) {
+            if (!keepsOwnCopies
+                    || !Objects.equals(ownIndexes.get(sent.key()), sent.row().index())) {
+                rows.put(sent.key(), sent.row());
+            }
+        }
     }
 
-    /// Deletes the local rows in a range whose keys the leader does not have.
-    private void removeStaleRows(Range range, Set<Key> leaderKeys) {
+    /// Deletes the local rows in a range whose keys the leader does not have. Returns the log indexes of the others.
+    private Map<Key, Long> removeStaleRows(Range range, Set<Key> leaderKeys) {
+        Map<Key, Long> remaining = new TreeMap<>();
         Key cursor = range.after();
         Key upTo = range.upTo();
         boolean hasMore = true;
@@ -126,13 +137,16 @@ public final class SnapshotReceiver {
             for (KeyedRow keyedRow : localRows) {
                 cursor = keyedRow.key();
                 if (upTo != null && cursor.compareTo(upTo) > 0) {
-                    return;
+                    return remaining;
                 }
-                if (!leaderKeys.contains(cursor)) {
+                if (leaderKeys.contains(cursor)) {
+                    remaining.put(cursor, keyedRow.row().index());
+                } else {
                     rows.remove(cursor);
                 }
             }
         }
+        return remaining;
     }
 
     /// Returns the state that came with the last page, or null unless a complete snapshot waits to be stored.
