@@ -83,7 +83,7 @@ public final class AcknowledgedWritesSurvive implements Checker {
 
     private boolean survives(History history, History.Creating creating, StoredObject seen) {
         for (Sibling sibling : seen.siblings()) {
-            if (sibling.operation().equals(creating.operation())
+            if (isEventOf(creating, sibling)
                     || (history.hasWithdrawals() && continuesCount(sibling, creating))
                     || wasSuperseded(history, creating, sibling, seen)) {
                 return true;
@@ -93,6 +93,14 @@ public final class AcknowledgedWritesSurvive implements Checker {
         return history.creationsOf(creating.key()).stream()
                 .filter(later -> later.tryNanos() > creating.tryNanos() && supersedes(later, creating))
                 .anyMatch(later -> seen.context().covers(later.dot()) && survives(history, later, seen));
+    }
+
+    /// Returns whether the sibling stems from the operation of `creating`. Its id alone does not always tell, because
+    /// the second round of an increment rewrites a sum under the id of the sum's latest increment.
+    private static boolean isEventOf(History.Creating creating, Sibling sibling) {
+        return sibling.operation().equals(creating.operation())
+                || (sibling.dot().equals(creating.dot())
+                        && sibling.equals(creating.object().find(creating.dot())));
     }
 
     /// The withdrawal of an earlier increment rewrites the count that has this one. Other checks judge its total.
@@ -114,7 +122,7 @@ public final class AcknowledgedWritesSurvive implements Checker {
     private static boolean wasSuperseded(
             History history, History.Creating creating, Sibling sibling, StoredObject seen) {
         return history.creationsOf(creating.key()).stream()
-                .filter(later -> later.operation().equals(sibling.operation()))
+                .filter(later -> isEventOf(later, sibling))
                 .filter(later -> seen.context().covers(later.dot()))
                 .anyMatch(later -> supersedes(later, creating));
     }

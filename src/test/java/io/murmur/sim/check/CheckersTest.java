@@ -180,6 +180,31 @@ class CheckersTest {
         assertEquals(1, breaches(new AcknowledgedWritesSurvive(true)));
     }
 
+    /// The correction of a sum keeps the id of the sum's latest increment, which is 3 here.
+    @Test
+    void acceptsCorrectionThatCarriesIdOfLaterOperation() {
+        write(2, true, object(context(a(1)), sibling(a(1), 2)), a(1));
+        StoredObject corrected = object(context(a(1), b(1)), sibling(b(1), 3));
+        write(1, true, corrected, b(1));
+        read(4, corrected);
+        assertEquals(0, breaches(new AcknowledgedWritesSurvive(true)));
+    }
+
+    @Test
+    void rejectsAcknowledgedWriteHiddenByCorrectionThatMissedIt() {
+        write(1, true, FIRST, a(1));
+        write(2, true, object(context(b(1)), sibling(b(1), 3)), b(1));
+        read(4, object(context(a(1), b(1)), sibling(b(1), 3)));
+        assertEquals(1, breaches(new AcknowledgedWritesSurvive(true)));
+    }
+
+    @Test
+    void rejectsOtherSiblingUnderAcknowledgedDot() {
+        write(1, true, FIRST, a(1));
+        read(2, object(context(a(1)), sibling(a(1), 3)));
+        assertEquals(1, breaches(new AcknowledgedWritesSurvive(true)));
+    }
+
     @Test
     void rejectsAcknowledgedWriteWithoutEvent() {
         operation(1, KEY, true, true, new Outcome.Written(CausalPast.of(context(a(1))), false));
