@@ -83,6 +83,12 @@ class ActiveReplicationSimulationTest {
         assertNeeded(Safeguard.REMEMBER_OPERATIONS, 392);
     }
 
+    @Test
+    void needsSafeguardsOfSessions() {
+        assertNeeded(Safeguard.MONOTONIC_SESSION_READS, 22);
+        assertNeeded(Safeguard.SUPERSEDE_SESSION_READS, 79);
+    }
+
     private static void assertNeeded(Safeguard safeguard, long seed) {
         PinnedSeed.assertNeeds(
                 safeguard,

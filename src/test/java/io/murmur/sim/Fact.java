@@ -59,8 +59,9 @@ public sealed interface Fact {
     /// For a write, it is everything that is known about the written value.
     ///
     /// @param session the number of the session
+    /// @param sentNanos the time at which the client sent this attempt
     /// @param nanos the time at which the operation ended
-    record Shown(long session, Key key, VersionVector context, long nanos) implements Fact {}
+    record Shown(long session, Key key, VersionVector context, long sentNanos, long nanos) implements Fact {}
 
     /// The content of the disks of a key's replicas at the moment when the client received the reply to a write.
     ///

@@ -1,8 +1,12 @@
 package io.murmur.sim;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.testing.Seeds;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +19,23 @@ class LateRetrySimulationTest {
                 Seeds.of(20, 1_000),
                 seed -> Simulation.runWithLateRetries(seed, Safeguards.ALL),
                 Map.of("lateRetries", 1_000L));
+    }
+
+    /// The reply to a retry arrives after the reply to a newer write of its session, and shows an older version.
+    @Test
+    void acceptsRetryThatOverlapsWithItsSession() {
+        PinnedSeed.assertReaches("requests of a session overlap", 1_005_000_111, seed -> {
+            Simulation.Result result = Simulation.runWithLateRetries(seed, Safeguards.ALL);
+            assertEquals(List.of(), result.violations(), result::report);
+            return result.verdicts().get("SessionsAreMonotonic.overlaps") > 0;
+        });
+    }
+
+    @Test
+    void reportsTheTestAndSeedThatReplayTheRun() {
+        long seed = World.READ_FIRST + 1;
+        String report = Simulation.runWithLateRetries(seed, Safeguards.ALL).report();
+        assertTrue(report.endsWith("-Dtest=LateRetrySimulationTest -Dmurmur.seed=" + seed), report);
     }
 
     @Test

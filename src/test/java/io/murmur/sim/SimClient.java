@@ -454,7 +454,7 @@ final class SimClient {
         Consumer<@Nullable Outcome> once = outcome -> {
             if (!answered[0]) {
                 answered[0] = true;
-                noteSession(operation, outcome);
+                noteSession(operation, outcome, began);
                 whenDone.accept(
                         outcome == null ? new Outcome.Failed(Failure.UNKNOWN) : outcome,
                         needed -> isOwed(at, operation, needed, began));
@@ -474,7 +474,7 @@ final class SimClient {
         return new ClientOperation.InSession(ofKey, session.getOrDefault(partition, VersionVector.EMPTY));
     }
 
-    private void noteSession(ClientOperation operation, @Nullable Outcome outcome) {
+    private void noteSession(ClientOperation operation, @Nullable Outcome outcome, long began) {
         VersionVector shown = outcome instanceof Outcome.Read(var object)
                 ? object.context()
                 : outcome instanceof Outcome.Written written ? written.past().context() : null;
@@ -482,7 +482,7 @@ final class SimClient {
             session.merge(cluster.partitionMap().partitions().of(ofKey.key()), shown, VersionVector::merge);
             cluster.history()
                     .note(new Fact.Shown(
-                            origin, ofKey.key(), shown, cluster.world().nanos()));
+                            origin, ofKey.key(), shown, began, cluster.world().nanos()));
         }
     }
 

@@ -105,7 +105,11 @@ public final class Simulation {
         }
 
         private String testName() {
-            if (options.contains(WITH_OUTAGES)) {
+            if (options.contains(WITH_LATE_RETRIES)) {
+                return "LateRetrySimulationTest";
+            } else if (options.contains(WITH_CONTENT_WRITES)) {
+                return "ContentWriteSimulationTest";
+            } else if (options.contains(WITH_OUTAGES)) {
                 return "FallbackSimulationTest";
             } else if (options.contains(WITH_ROWS)) {
                 return "RowsSimulationTest";
@@ -129,6 +133,8 @@ public final class Simulation {
     private static final String EVICTING = ", with eviction";
     private static final String EXECUTING = ", with programs";
     private static final String WITH_OUTAGES = ", with outages";
+    private static final String WITH_LATE_RETRIES = ", with late retries";
+    private static final String WITH_CONTENT_WRITES = ", with content writes";
     private static final String WITH_ROWS = ", with rows ";
     /// One in this many runs with eviction also moves replicas.
     private static final int SEEDS_PER_MOVING_EVICTION = 8;
@@ -151,7 +157,6 @@ public final class Simulation {
     /// compared.
     static final long LAST_PURGE_NANOS = FAULTS_NANOS + QUIET_NANOS - 3_000 * World.MILLI;
 
-    private final long seed;
     private final World world;
     private final Options options;
     private final SimCluster cluster;
@@ -162,6 +167,11 @@ public final class Simulation {
     private final @Nullable SimRegions regions;
     /// What the calls have done; null if clients send only plain operations.
     private final @Nullable AccessLog log;
+
+    /// The seed that replays the run.
+    private long seed;
+    /// The label of a run whose own seed was drawn from [#seed]. Empty for other runs.
+    private String variant = "";
 
     private boolean writesContent;
     private @Nullable Outages outages;
@@ -252,7 +262,7 @@ public final class Simulation {
                 .filter(drawn -> moves || drawn.options.losesDataDirectory())
                 .findFirst()
                 .orElseThrow();
-        simulation.world.takeModeOf(seed);
+        simulation.markDrawnFrom(seed, WITH_LATE_RETRIES);
         if (isUpgrade) {
             simulation.world.addOldMember();
         }
@@ -278,7 +288,7 @@ public final class Simulation {
                 .filter(drawn -> drawn.options.changesElements())
                 .findFirst()
                 .orElseThrow();
-        simulation.world.takeModeOf(seed);
+        simulation.markDrawnFrom(seed, WITH_CONTENT_WRITES);
         simulation.writesContent = true;
         return simulation.run();
     }
@@ -328,9 +338,16 @@ public final class Simulation {
                     new RowLimits(1 + simulation.random.nextInt(3), 64, simulation.random.nextBoolean() ? 0 : 1_000);
             simulation.useRows(limits, seed % 2 == 1);
         }
-        simulation.world.takeModeOf(seed);
+        simulation.markDrawnFrom(seed, WITH_OUTAGES);
         simulation.outages = new Outages(seed, simulation.cluster, simulation.network, simulation.nodes);
         return simulation.run();
+    }
+
+    /// Makes this run take its mode from the seed that its test has chosen, and report that seed.
+    private void markDrawnFrom(long testSeed, String label) {
+        world.takeModeOf(testSeed);
+        seed = testSeed;
+        variant = label;
     }
 
     private boolean usesRows() {
@@ -409,12 +426,12 @@ public final class Simulation {
             outages.countWriters();
         }
         return new Result(
-                outages == null ? seed : outages.seed(),
+                seed,
                 options
                         + (epochs == null ? "" : MOVING)
                         + (regions == null ? "" : ACROSS_REGIONS)
                         + (cluster.limit() == null ? "" : EVICTING)
-                        + (outages == null ? "" : WITH_OUTAGES)
+                        + variant
                         + (log == null ? "" : EXECUTING)
                         + (world.readsBeforeWrite() ? "" : ", without read-before-write")
                         + (usesRows() ? WITH_ROWS + nodes.getFirst().rowLimits() : ""),

@@ -413,6 +413,31 @@ class CheckersTest {
         assertEquals(1, breachesOfScan(List.of()));
     }
 
+    private static Fact shown(long counter, long sentNanos, long nanos) {
+        return new Fact.Shown(1, KEY, context(a(counter)), sentNanos, nanos);
+    }
+
+    private static int breachesOfSession(Fact... replies) {
+        History session = new History(new Partitions(2));
+        Arrays.stream(replies).forEach(session::note);
+        new SessionsAreMonotonic().check(session);
+        return session.violations().size();
+    }
+
+    @Test
+    void rejectsVersionOlderThanSessionHadSeenWhenItSentTheRequest() {
+        assertEquals(0, breachesOfSession(shown(2, 10, 20), shown(2, 21, 30)));
+        assertEquals(1, breachesOfSession(shown(2, 10, 20), shown(1, 21, 30)));
+        assertEquals(1, breachesOfSession(shown(2, 10, 20), shown(1, 20, 30)));
+    }
+
+    @Test
+    void acceptsOlderVersionOnlyFromOverlappingRequest() {
+        assertEquals(0, breachesOfSession(shown(2, 0, 5), shown(3, 10, 20), shown(2, 19, 30)));
+        assertEquals(1, breachesOfSession(shown(2, 0, 5), shown(3, 10, 20), shown(1, 19, 30)));
+        assertEquals(1, breachesOfSession(shown(3, 10, 20), shown(2, 19, 30), shown(2, 31, 40)));
+    }
+
     private int breachesOfCount(long counted) {
         return breaches(new CountsAreExact(), new Fact.Count(REPLICA, 0, counted));
     }

@@ -4,13 +4,17 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
+import java.util.Map;
 import java.util.TreeMap;
 
 /// Checks the session guarantees. Each version of a key that a read or write shows to a session must include all
-/// versions that the session was shown before.
+/// versions that the session was shown before it sent the request.
 ///
 /// For reads, that means "read your writes" and "monotonic reads". For writes, it means "monotonic writes" and
 /// "writes follow reads" (Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", 1994).
+///
+/// A late retry overlaps with the client's next requests, as on a second connection with the session's token. Replies
+/// that arrive while it is under way are not in that token, so they bind only later requests.
 public final class SessionsAreMonotonic implements Checker {
 
     private record Seen(long session, Key key) implements Comparable<Seen> {
@@ -23,19 +27,29 @@ public final class SessionsAreMonotonic implements Checker {
 
     @Override
     public void check(History history) {
-        TreeMap<Seen, VersionVector> seen = new TreeMap<>();
+        // All that a session has seen of a key, by the time of each reply.
+        TreeMap<Seen, TreeMap<Long, VersionVector>> seen = new TreeMap<>();
         for (Fact.Shown shown : history.all(Fact.Shown.class)) {
-            Seen of = new Seen(shown.session(), shown.key());
-            VersionVector before = seen.getOrDefault(of, VersionVector.EMPTY);
+            TreeMap<Long, VersionVector> byTime =
+                    seen.computeIfAbsent(new Seen(shown.session(), shown.key()), _ -> new TreeMap<>());
+            VersionVector before = seenAt(shown.sentNanos(), byTime);
             VersionVector purged = history.purgedBefore(shown.key(), shown.nanos());
             if (before.size() > 0) {
                 history.judged("SessionsAreMonotonic");
+            }
+            if (byTime.higherKey(shown.sentNanos()) != null) {
+                history.judged("SessionsAreMonotonic.overlaps");
             }
             if (!shown.context().merge(purged).dominates(before)) {
                 history.violate("session " + shown.session() + " was shown " + shown.context() + " of " + shown.key()
                         + ", after it had seen " + before);
             }
-            seen.put(of, before.merge(shown.context()));
+            byTime.put(shown.nanos(), seenAt(shown.nanos(), byTime).merge(shown.context()));
         }
+    }
+
+    private static VersionVector seenAt(long nanos, TreeMap<Long, VersionVector> byTime) {
+        Map.Entry<Long, VersionVector> latest = byTime.floorEntry(nanos);
+        return latest == null ? VersionVector.EMPTY : latest.getValue();
     }
 }
