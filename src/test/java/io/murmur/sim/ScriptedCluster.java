@@ -230,7 +230,11 @@ public final class ScriptedCluster {
 
     /// Returns how many values in the rows of a key belong to copies that have not finished.
     public long countHiddenValues(int node, Key key) {
-        List<Sibling> stages = RowStage.allIn(storedAt(node, key));
+        return countValuesHiddenBy(RowStage.allIn(storedAt(node, key)), node, key);
+    }
+
+    /// Returns how many values in the rows of a key belong to `stages`, which the key's head need not have any more.
+    public long countValuesHiddenBy(List<Sibling> stages, int node, Key key) {
         return nodes.get(node).disk().keys().stream()
                 .filter(row -> row.isElementRow() && row.owner().equals(key))
                 .flatMap(row -> storedAt(node, row).siblings().stream())

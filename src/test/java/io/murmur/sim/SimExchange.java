@@ -105,6 +105,9 @@ final class SimExchange implements Holdings {
         /// Returns whether other nodes may rely on this node's data.
         boolean isSource();
 
+        /// Returns false once the run has stopped purges for its final comparison.
+        boolean mayPurge();
+
         /// Returns the number of other nodes that must reply before this node's data is complete.
         int sourcesNeeded();
 
@@ -300,8 +303,7 @@ final class SimExchange implements Holdings {
         link(new LinkInput.Ticked(Set.of()));
         int clients = ticks / CROWDED_TICKS % 2 == 0 ? 0 : CLIENTS;
         step(new ExchangeInput.Ticked(shell.sourcesNeeded(), clients, shell.changes(), Set.of()));
-        purge(new PurgeInput.Ticked(
-                shell.isSource() && (links != null || shell.now().nanos() < Simulation.LAST_PURGE_NANOS)));
+        purge(new PurgeInput.Ticked(shell.isSource() && shell.mayPurge()));
         fill(new FillMachine.Input.Ticked(clients, shell.catchesUpAll()));
     }
 

@@ -118,6 +118,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private boolean lostData;
     private boolean isOldCopy;
     private long pausedUntilNanos;
+    private long lastPurgeNanos = Long.MAX_VALUE;
     private long tickets;
     private long syncDoneNanos;
     private long clockOffsetMillis;
@@ -842,6 +843,15 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     void corruptRow(Key key) {
         disk.corruptRow(key);
         noteAbilities();
+    }
+
+    void stopPurgesAt(long nanos) {
+        lastPurgeNanos = nanos;
+    }
+
+    @Override
+    public boolean mayPurge() {
+        return now().nanos() < lastPurgeNanos;
     }
 
     @Override

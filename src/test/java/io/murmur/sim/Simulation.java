@@ -155,7 +155,7 @@ public final class Simulation {
 
     /// The latest time at which a purge starts. It ensures that no purge is in progress when the nodes are
     /// compared.
-    static final long LAST_PURGE_NANOS = FAULTS_NANOS + QUIET_NANOS - 3_000 * World.MILLI;
+    private static final long LAST_PURGE_NANOS = FAULTS_NANOS + QUIET_NANOS - 3_000 * World.MILLI;
 
     private final World world;
     private final Options options;
@@ -222,6 +222,7 @@ public final class Simulation {
         this.cluster = moves ? drawn.moving(network::carry) : drawn;
         for (int node = 0; node < options.nodes(); node++) {
             nodes.add(new SimNode(cluster, network, node));
+            nodes.getLast().stopPurgesAt(LAST_PURGE_NANOS);
         }
         this.regions = hasRegions ? new SimRegions(cluster.ids(), world.stream()) : null;
     }

@@ -5,6 +5,8 @@ import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.leaderless.execution.ContentWrite;
 import io.murmur.leaderless.execution.KeyContent;
+import io.murmur.leaderless.value.RowStage;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
@@ -193,18 +195,23 @@ final class CopyRun {
         }
     }
 
+    /// A target that does not exist is purged with its stages, so the check remembers them.
     private void checkFreeing() {
-        findings.checked().add("copies.hiddenValues", hiddenValues());
+        List<Sibling> stages = IntStream.range(0, cluster.size())
+                .mapToObj(node -> RowStage.allIn(cluster.storedAt(node, target.key())))
+                .flatMap(List::stream)
+                .toList();
+        findings.checked().add("copies.hiddenValues", valuesHiddenBy(stages));
         cluster.pass(FREEING_MILLIS);
         settle();
-        if (hiddenValues() > 0) {
+        if (valuesHiddenBy(stages) > 0) {
             findings.violate("the rows of a failed copy stay", target.lines());
         }
     }
 
-    private long hiddenValues() {
+    private long valuesHiddenBy(List<Sibling> stages) {
         return IntStream.range(0, cluster.size())
-                .mapToLong(node -> cluster.countHiddenValues(node, target.key()))
+                .mapToLong(node -> cluster.countValuesHiddenBy(stages, node, target.key()))
                 .sum();
     }
 

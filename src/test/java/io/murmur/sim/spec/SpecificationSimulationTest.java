@@ -81,6 +81,14 @@ class SpecificationSimulationTest {
                 List.of("copies.hiddenValues", "moves"));
     }
 
+    /// In this seed, all copies fail. The target never exists, so only its purge frees their rows.
+    @Test
+    void rowsOfFailedCopiesToANewKeyAreFreed() {
+        Findings findings = CopyRun.run(694_005_000_052L, Safeguards.ALL);
+        assertEquals(List.of(), findings.kinds(), findings::report);
+        assertTrue(findings.checked().get("copies.hiddenValues") > 0, findings::report);
+    }
+
     @Test
     void noReadShowsAPartOfAWrite() {
         check(
