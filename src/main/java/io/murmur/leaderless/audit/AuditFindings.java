@@ -1,12 +1,12 @@
 package io.murmur.leaderless.audit;
 
-import io.murmur.machine.Key;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.leaderless.audit.AuditReport.DifferingKey;
 import io.murmur.leaderless.audit.AuditReport.Found;
 import io.murmur.leaderless.audit.AuditReport.Statement;
 import io.murmur.leaderless.audit.AuditReport.Verdict;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;

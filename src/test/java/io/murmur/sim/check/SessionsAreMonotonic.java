@@ -5,6 +5,7 @@ import io.murmur.machine.Key;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /// Checks the session guarantees. Each version of a key that a read or write shows to a session must include all
@@ -48,7 +49,7 @@ public final class SessionsAreMonotonic implements Checker {
         }
     }
 
-    private static VersionVector seenAt(long nanos, TreeMap<Long, VersionVector> byTime) {
+    private static VersionVector seenAt(long nanos, NavigableMap<Long, VersionVector> byTime) {
         Map.Entry<Long, VersionVector> latest = byTime.floorEntry(nanos);
         return latest == null ? VersionVector.EMPTY : latest.getValue();
     }
