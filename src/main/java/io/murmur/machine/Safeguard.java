@@ -63,6 +63,10 @@ public enum Safeguard {
     KEEP_PASSED_DEADLINE,
     /// An addition drops the deadlines of an earlier life of its key. Protects: a new key does not expire.
     NEW_KEY_DROPS_DEADLINE,
+
+    /// An addition keeps a value that has lost under last-writer-wins, if its time keeps a sum alive. Protects: no
+    /// acknowledged increment is lost.
+    LOST_VALUE_KEEPS_DEADLINE,
     /// The deadlines and hidden values of a collection end with its last element. Protects: G11.
     END_KEY_WITH_LAST_ELEMENT,
     /// A removal that finds nothing leaves the pending deadlines. Protects: unseen additions expire.
@@ -160,6 +164,10 @@ public enum Safeguard {
     /// A fallback node accepts events again that it has dropped after a handoff. Only the replicas decide which
     /// events must not return. Protects: availability.
     FALLBACK_ACCEPTS_AGAIN,
+
+    /// A fallback node remembers the history of the keys on whose purge it has voted, and stores no late message from
+    /// that history. Protects: deletes stay deleted.
+    FALLBACK_KEEPS_PURGE_FLOOR,
     /// Nodes compare their replicas in the background, and fetch the data that they lack (anti-entropy). Protects:
     /// convergence.
     EXCHANGE,

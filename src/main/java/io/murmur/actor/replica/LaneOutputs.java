@@ -141,6 +141,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                         ReplicaEvent.TreeCorrected _,
                         ReplicaEvent.EventsLost _,
                         ReplicaEvent.OperationsInherited _,
+                        ReplicaEvent.FloorRaised _,
                         ReplicaEvent.ClockCleared _,
                         ReplicaEvent.WriterRenewed _,
                         ReplicaEvent.Voted _ -> 0;

@@ -180,6 +180,9 @@ public enum Feature {
 
     /// A replica that is filled copies the bounds of the operation ids that its sources have seen.
     OPERATION_COPIES(20),
+    /// Fallback nodes learn the history of the keys on whose purge they vote.
+    PURGE_FLOOR(20),
+
     /// Repair fetches an object in pieces if it does not fit into a message.
     OBJECT_PIECES(20),
     /// Replicas vote in the head of a collection to free a copy whose writer is gone.

@@ -9,6 +9,8 @@ import io.murmur.leaderless.replica.message.ReplicaReply.KeyVote;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
@@ -53,6 +55,9 @@ final class PurgeRound {
     private final NodeId self;
     /// The combined votes on the keys of a batch. The list ends at the first key that a voter has not examined.
     private final List<KeyVote> votes;
+    /// The contexts of the keys of a batch, from this node's replica. Empty while a member runs 0.7.
+    private List<VersionVector> contexts = List.of();
+
     /// The part of the subject that the replicas execute.
     private PurgeSubject agreed;
     private Poll poll;
@@ -115,7 +120,24 @@ final class PurgeRound {
         Routing routing =
                 // Each phase has its own correlation id, so that a late vote is not taken for a confirmation.
                 new Routing(correlation + (phase == Phase.PURGING ? 1 : 0), subject.partition(), epoch);
+        if (phase == Phase.ASKING_FALLBACKS && !contexts.isEmpty()) {
+            return new ReplicaRequest.FallbackVote(routing, subject.keys(), agreedHistory());
+        }
         return phase == Phase.PURGING ? agreed.executeRequest(routing) : subject.voteRequest(routing);
+    }
+
+    /// Returns the events up to the contexts of the agreed sloppy keys. Each replica has voted that it has them.
+    private PartitionClock agreedHistory() {
+        PartitionClock history = new PartitionClock();
+        for (int i = 0; i < votes.size(); i++) {
+            VersionVector context = contexts.get(i);
+            boolean isAgreed = votes.get(i) == KeyVote.AGREES
+                    && fallbacks.mayHold(subject.keys().get(i).key());
+            for (int writer = 0; isAgreed && writer < context.size(); writer++) {
+                history.addRange(context.actorAt(writer), 1, context.counterAt(writer));
+            }
+        }
+        return history;
     }
 
     void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
@@ -131,8 +153,9 @@ final class PurgeRound {
         switch (reply) {
             case ReplicaReply.PurgeVoted(_, var agrees, var incarnations)
             when phase == Phase.VOTING -> voted(from, agrees, incarnations, now, out);
-            case ReplicaReply.PurgeBatchVoted(_, var keyVotes, var incarnations)
+            case ReplicaReply.PurgeBatchVoted(_, var keyVotes, var incarnations, var keyContexts)
             when phase == Phase.VOTING && subject instanceof PurgeSubject.DeadKeys batch -> {
+                contexts = from.equals(self) ? keyContexts : contexts;
                 combine(from, keyVotes);
                 agreed = agreedPartOf(batch);
                 voted(from, true, incarnations, now, out);
@@ -205,7 +228,7 @@ final class PurgeRound {
     }
 
     private void onFallbackReply(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
-        if (reply instanceof ReplicaReply.PurgeBatchVoted(_, var keyVotes, _)) {
+        if (reply instanceof ReplicaReply.PurgeBatchVoted(_, var keyVotes, _, _)) {
             keepSloppyKeys(keyVotes);
         } else if (reply instanceof ReplicaReply.PurgeVoted(_, var agrees, _)) {
             keepSloppyKeys(List.of(agrees ? KeyVote.AGREES : KeyVote.NOT_YET));

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ClusterState;
@@ -163,6 +164,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 draft.refuse(loaded, Refusal.NOT_AN_OWNER);
             } else if (refusal != null) {
                 draft.refuse(loaded, refusal);
+            } else if (!isReplica && isBelowFloor(replica, loaded, cluster)) {
+                skipMerge(draft, loaded, cluster);
             } else {
                 try {
                     steps.decide(replica, loaded, isReplica);
@@ -178,6 +181,22 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         }
         steps.collections.finish();
         draft.notifyLinks(handle.cluster());
+    }
+
+    private static boolean isBelowFloor(ReplicaDraft replica, Loaded loaded, ClusterState cluster) {
+        return PurgeFloor.covers(replica.purgeFloor(), loaded.request())
+                && !(loaded.from().equals(cluster.self())
+                        && PurgeFloor.isOutage(cluster, replica.state().partition()));
+    }
+
+    /// Answers a merge that is below the [PurgeFloor]. Another node may count its object as stored. Its rows count
+    /// once it has asked for this node's version. A command of this node must start again.
+    private static void skipMerge(BatchDraft draft, Loaded loaded, ClusterState cluster) {
+        if (loaded.from().equals(cluster.self()) || loaded.request() instanceof ReplicaRequest.MergeRows) {
+            draft.refuse(loaded, Refusal.SEEN_BEFORE);
+        } else {
+            draft.replyStored(loaded, StoredObject.ABSENT);
+        }
     }
 
     /// The steps that decide the requests of one batch.
@@ -243,11 +262,14 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                             replica, loaded, List.of(new DeletedKey(key, digest)), List.of(loaded.object()));
                 case ReplicaRequest.PurgeBatchVote(_, var keys)
                 when !isReplica -> purge.voteAsFallback(replica, loaded, keys, loaded.objects());
+                case ReplicaRequest.FallbackVote request -> purge.voteWithFloor(replica, loaded, request);
                 case ReplicaRequest.PurgeVote request -> purge.vote(replica, loaded, request, now);
                 case ReplicaRequest.VoidVote request -> purge.voteVoid(replica, loaded, request, isReplica);
                 case ReplicaRequest.Purge request ->
                     purge.purge(replica, loaded, request, handle.refusalToCreate(), now);
-                case ReplicaRequest.PurgeBatchVote request -> purge.voteOnBatch(replica, loaded, request, now);
+                case ReplicaRequest.PurgeBatchVote request ->
+                    purge.voteOnBatch(
+                            replica, loaded, request, handle.features().has(Feature.PURGE_FLOOR), now);
                 case ReplicaRequest.PurgeBatch request ->
                     purge.purgeBatch(replica, loaded, request, handle.refusalToCreate(), now);
                 case ReplicaRequest.RemovePurged request -> purge.removePurged(loaded, request);
@@ -274,14 +296,14 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
 
     /// Returns whether this node's role in the partition allows the request.
     ///
-    /// - A replica accepts every request except `Release`.
+    /// - A replica accepts every request except `Release` and `FallbackVote`.
     /// - A joining node stores the data that it is sent, but creates no events.
     /// - A fallback node takes part in the operations of clients.
     /// - Any other node only hands off the rows that it still holds, and votes on purges.
     private boolean isAllowedForRole(ReplicaRequest.Change request, ClusterState cluster) {
         int partition = request.routing().partition();
         if (cluster.isReplica(partition)) {
-            return !(request instanceof ReplicaRequest.Release);
+            return !(request instanceof ReplicaRequest.Release || request instanceof ReplicaRequest.FallbackVote);
         }
         boolean isJoining = cluster.isJoining(partition);
         return switch (request) {
@@ -301,6 +323,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.Release _,
                     ReplicaRequest.VoidVote _,
                     ReplicaRequest.PurgeVote _,
+                    ReplicaRequest.FallbackVote _,
                     ReplicaRequest.PurgeBatchVote _ -> !isJoining;
             case ReplicaRequest.FillVoid _, ReplicaRequest.Joined _, ReplicaRequest.Inherit _ -> isJoining;
             case ReplicaRequest.Restore _, ReplicaRequest.Purge _, ReplicaRequest.PurgeBatch _ -> false;

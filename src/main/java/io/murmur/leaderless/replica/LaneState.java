@@ -5,6 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.InvariantViolation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +26,9 @@ public final class LaneState {
 
     /// The format that also names the writer of each replica. It is used only if one of them has changed.
     private static final int FORMAT_WITH_WRITERS = 4;
+
+    /// The format that also has the [PurgeFloor] of each replica. It is used only if one of them has a floor.
+    private static final int FORMAT_WITH_FLOORS = 5;
 
     private final ActorId self;
     /// The replicas, indexed by partition. The entries for the partitions of other lanes are null.
@@ -95,21 +99,32 @@ public final class LaneState {
     public byte[] toBytes() {
         BytesWriter out = new BytesWriter(256);
         Collection<ReplicaState> allReplicas = replicas();
-        boolean hasWriters = allReplicas.stream().anyMatch(replica -> replica.generation() > 0);
-        boolean hasDatabases = hasWriters || allReplicas.stream().anyMatch(ReplicaState::hasOtherDatabases);
-        out.u8(hasWriters ? FORMAT_WITH_WRITERS : hasDatabases ? FORMAT_WITH_DATABASES : FORMAT);
+        int format = lowestFormatFor(allReplicas);
+        out.u8(format);
         self.writeTo(out);
         out.varint(allReplicas.size());
         for (ReplicaState replica : allReplicas) {
             replica.writeTo(out);
         }
-        if (hasDatabases) {
+        if (format >= FORMAT_WITH_DATABASES) {
             allReplicas.forEach(replica -> replica.writeOtherDatabasesTo(out));
         }
-        if (hasWriters) {
+        if (format >= FORMAT_WITH_WRITERS) {
             allReplicas.forEach(replica -> replica.writeWriterTo(out));
         }
+        if (format >= FORMAT_WITH_FLOORS) {
+            allReplicas.forEach(replica -> replica.purgeFloor().writeTo(out));
+        }
         return out.toByteArray();
+    }
+
+    private static int lowestFormatFor(Collection<ReplicaState> replicas) {
+        if (replicas.stream().anyMatch(replica -> !replica.purgeFloor().isEmpty())) {
+            return FORMAT_WITH_FLOORS;
+        } else if (replicas.stream().anyMatch(replica -> replica.generation() > 0)) {
+            return FORMAT_WITH_WRITERS;
+        }
+        return replicas.stream().anyMatch(ReplicaState::hasOtherDatabases) ? FORMAT_WITH_DATABASES : FORMAT;
     }
 
     /// Decodes a snapshot into this state. Replicas that are not in the snapshot stay unchanged.
@@ -118,7 +133,7 @@ public final class LaneState {
     public void restore(byte[] snapshot, ReplicaLimits limits) {
         BytesReader in = new BytesReader(snapshot);
         int format = in.u8();
-        if (format < FORMAT_WITHOUT_TREES || format > FORMAT_WITH_WRITERS) {
+        if (format < FORMAT_WITHOUT_TREES || format > FORMAT_WITH_FLOORS) {
             throw new MalformedBytes("lane snapshots of format " + format + " are not known to this version");
         }
         // The snapshot may have been written under an earlier incarnation of this node.
@@ -131,8 +146,11 @@ public final class LaneState {
         if (format >= FORMAT_WITH_DATABASES) {
             restored.forEach(replica -> replica.readOtherDatabasesFrom(in));
         }
-        if (format == FORMAT_WITH_WRITERS) {
+        if (format >= FORMAT_WITH_WRITERS) {
             restored.forEach(replica -> replica.readWriterFrom(in, snapshotWriter.equals(self)));
+        }
+        if (format >= FORMAT_WITH_FLOORS) {
+            restored.forEach(replica -> replica.purgeFloor().addAll(PartitionClock.readFrom(in)));
         }
         restored.forEach(this::put);
         in.expectEnd();

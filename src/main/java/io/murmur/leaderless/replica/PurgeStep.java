@@ -20,6 +20,7 @@ import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
@@ -85,13 +86,18 @@ final class PurgeStep {
     }
 
     /// Votes on each loaded key of a batch, by the same rules as [#vote].
-    void voteOnBatch(ReplicaDraft replica, Loaded loaded, ReplicaRequest.PurgeBatchVote request, Now now) {
+    ///
+    /// @param usesFloors whether all fallback nodes can keep a [PurgeFloor]
+    void voteOnBatch(
+            ReplicaDraft replica, Loaded loaded, ReplicaRequest.PurgeBatchVote request, boolean usesFloors, Now now) {
         List<KeyVote> votes = new ArrayList<>(loaded.objects().size());
+        List<VersionVector> contexts = new ArrayList<>(loaded.objects().size());
         Set<ActorId> writersWithGaps = new LinkedHashSet<>();
         boolean needsSync = false;
         for (StoredObject stored : loaded.objects()) {
             DeletedKey key = request.keys().get(votes.size());
             StoredObject current = draft.objectOf(key.key(), stored);
+            contexts.add(current.context());
             if (!PurgeRule.isDeletedOrExpired(current, now.wallMillis())) {
                 // An object that has not expired here yet may have expired by the clock of the scan.
                 votes.add(hasDigest(current, key.digest()) ? KeyVote.NOT_YET : KeyVote.OBSOLETE);
@@ -113,8 +119,26 @@ final class PurgeStep {
         long incarnations = incarnationsOf(request.routing().partition());
         draft.replyAfterDurable(
                 loaded.from(),
-                new ReplicaReply.PurgeBatchVoted(request.routing().correlation(), votes, incarnations));
+                new ReplicaReply.PurgeBatchVoted(
+                        request.routing().correlation(),
+                        votes,
+                        incarnations,
+                        usesFloors && loaded.from().equals(cluster.self()) ? contexts : List.of()));
         reportMissingEvents(replica, writersWithGaps);
+    }
+
+    /// Raises the [PurgeFloor], and votes like [#voteAsFallback]. During an outage, the node does not vote.
+    void voteWithFloor(ReplicaDraft replica, Loaded loaded, ReplicaRequest.FallbackVote request) {
+        int partition = request.routing().partition();
+        if (PurgeFloor.isOutage(cluster, partition)) {
+            draft.refuse(loaded, Refusal.BEHIND);
+            return;
+        }
+        if (!replica.purgeFloor().coversAll(request.history())
+                && safeguards.has(Safeguard.FALLBACK_KEEPS_PURGE_FLOOR)) {
+            draft.record(new Recorded(replica.raisePurgeFloor(request.history()), null, true));
+        }
+        voteAsFallback(replica, loaded, request.keys(), loaded.objects());
     }
 
     /// Votes on a purge when this node is not a replica. The node agrees for each key that it does not hold.

@@ -9,6 +9,7 @@ import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
@@ -34,6 +35,7 @@ final class ReplicaDraft {
     private @Nullable OperationId lastOperation;
 
     private ActorId self;
+    private PartitionClock purgeFloor;
     private long lastCounter;
     private long hybridTime;
     private long purgeCount;
@@ -47,6 +49,7 @@ final class ReplicaDraft {
         this.detectsOldCopy = safeguards.has(Safeguard.STOP_ON_OLD_COPY);
         this.refusesHandedOffKeys = safeguards.has(Safeguard.REFUSE_HANDED_OFF_KEY);
         this.self = state.self();
+        this.purgeFloor = state.purgeFloor();
         this.lastCounter = state.lastCounter();
         this.hybridTime = state.hybridTime();
     }
@@ -125,6 +128,17 @@ final class ReplicaDraft {
     /// Returns the purge epoch, including the purges of this batch so far.
     long purgeEpoch() {
         return state.purgeEpoch() + purgeCount;
+    }
+
+    /// Returns the [PurgeFloor], including the votes of this batch so far.
+    PartitionClock purgeFloor() {
+        return purgeFloor;
+    }
+
+    ReplicaEvent.FloorRaised raisePurgeFloor(PartitionClock events) {
+        purgeFloor = purgeFloor.copy();
+        purgeFloor.addAll(events);
+        return new ReplicaEvent.FloorRaised(state.partition(), events);
     }
 
     /// Records that a key was purged. Later writes get a timestamp greater than `time`.

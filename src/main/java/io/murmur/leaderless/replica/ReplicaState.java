@@ -28,6 +28,7 @@ public final class ReplicaState {
     private final ActorId firstWriter;
     private final PartitionClock clock;
     private final OperationWindow operations;
+    private final PartitionClock purgeFloor = new PartitionClock();
     private ActorId self;
     private DroppedKeys droppedKeys = new DroppedKeys();
     /// The position in [#operations] at which the writer last changed, or 0.
@@ -78,6 +79,7 @@ public final class ReplicaState {
             case ReplicaEvent.ClockCleared _ -> clock.clear();
             case ReplicaEvent.EventsLost(_, var forgottenUpTo) -> operations.forgetAll(forgottenUpTo);
             case ReplicaEvent.OperationsInherited(_, var bounds) -> operations.inherit(bounds);
+            case ReplicaEvent.FloorRaised(_, var events) -> purgeFloor.addAll(events);
             case ReplicaEvent.Purged(_, var keyHash, var digest, var time, var count) -> {
                 count(count);
                 tree.change(keyHash, digest, 0);
@@ -253,6 +255,11 @@ public final class ReplicaState {
     /// Returns the *purge epoch*, a counter that increases with each purged key.
     public long purgeEpoch() {
         return purgeEpoch;
+    }
+
+    /// Returns the events below the [PurgeFloor]. Only the restore of a snapshot may modify them.
+    PartitionClock purgeFloor() {
+        return purgeFloor;
     }
 
     /// Returns the counters that this replica may have used before a crash, but that are not in its journal.

@@ -10,6 +10,7 @@ import io.murmur.leaderless.replica.event.CountChange;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
+import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
@@ -23,6 +24,7 @@ import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.leaderless.version.IntervalSet;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Decision;
 import io.murmur.machine.Key;
@@ -32,6 +34,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -420,6 +423,29 @@ class LaneMergeTest {
         lane.write("sloppy:k", "v", null);
         assertInstanceOf(ReplicaReply.Refused.class, replyOf(lane.handle(release(lane, "sloppy:k"))));
         assertTrue(lane.row("sloppy:k").isAlive());
+    }
+
+    @Test
+    void aSubstituteStoresNoLateValueOfAPurgedKeyAlsoAfterARestart() {
+        StoredObject purged = peer.write("k", "v", null);
+        PartitionClock history = peer.replica().clock().copy();
+        TestLane substitute = TestLane.ofSubstitute(0xD, Safeguards.ALL);
+        var vote = new ReplicaRequest.FallbackVote(
+                substitute.routing(), List.of(new DeletedKey(Key.of("sloppy:k"), 1)), history);
+
+        substitute.handle(vote, substitute.merge("sloppy:k", purged));
+        assertEquals(StoredObject.ABSENT, substitute.row("sloppy:k"), "in the batch of the vote");
+
+        var restored = new LaneState(substitute.self(), List.of(), ReplicaLimits.DEFAULT);
+        restored.restore(substitute.state().toBytes(), ReplicaLimits.DEFAULT);
+        assertEquals(
+                history,
+                Objects.requireNonNull(restored.replica(substitute.routing().partition()))
+                        .purgeFloor());
+
+        StoredObject newer = peer.write("k", "w", null);
+        substitute.handle(substitute.merge("sloppy:k", newer));
+        assertEquals(newer, substitute.row("sloppy:k"));
     }
 
     /// The substitute dropped the value after hinted handoff. A replica's next write of the key contains it

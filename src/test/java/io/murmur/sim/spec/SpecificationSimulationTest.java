@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.sim.PinnedSeed;
 import io.murmur.sim.SeedPool;
 import io.murmur.sim.World;
 import io.murmur.testing.Seeds;
@@ -70,6 +71,15 @@ class SpecificationSimulationTest {
                 OverlapRun::run,
                 Map.of("G11", 7_000L, "G12", 1_200L, "G13", 600L, "G13.drains", 600L, "G13.renames", 600L),
                 List.of("lostDisks", "moves"));
+    }
+
+    @Test
+    void incrementSurvivesTheTimeOfTheLastWriter() {
+        PinnedSeed.assertNeeds(
+                Safeguard.LOST_VALUE_KEEPS_DEADLINE,
+                694_005_010_270L,
+                (seed, safeguards) ->
+                        List.copyOf(OverlapRun.run(seed, safeguards).kinds()));
     }
 
     @Test

@@ -203,6 +203,7 @@ final class GoldenSamples {
         var held = new PartitionClock();
         held.addRange(CONTEXT.actorAt(0), 3, 9);
         named.put("clock-held", new ReplicaReply.ClockHeld(CORRELATION, held));
+        named.put("fallback-vote", new ReplicaRequest.FallbackVote(ROUTING, deleted, held));
         named.put("needs-time", new ReplicaReply.NeedsTime(CORRELATION));
         return named;
     }

@@ -105,6 +105,8 @@ final class RandomMessages {
                 () -> new ReplicaReply.PurgeVoted(number(), random.nextBoolean(), random.nextLong()),
                 () -> new ReplicaRequest.PurgeBatchVote(
                         routing(), List.of(new DeletedKey(key(), random.nextLong()), new DeletedKey(key(), 0))),
+                () -> new ReplicaRequest.FallbackVote(
+                        routing(), List.of(new DeletedKey(key(), 0)), new PartitionClock()),
                 () -> new ReplicaRequest.PurgeBatch(routing(), List.of(new DeletedKey(key(), random.nextLong()))),
                 () -> new ReplicaReply.PurgeBatchVoted(
                         number(), List.of(ReplicaReply.KeyVote.values()), random.nextLong()),

@@ -8,6 +8,7 @@ import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.PartitionClock;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,6 +40,7 @@ public final class JournalRecord {
     private static final int CLOCK_CLEARED = 11;
     private static final int WRITER_RENEWED = 12;
     private static final int OPERATIONS_INHERITED = 13;
+    private static final int FLOOR_RAISED = 14;
     private static final int EVENTS_MAX = 1 << 20;
     private static final int PARTITION_MAX = (1 << 14) - 1;
 
@@ -67,6 +69,7 @@ public final class JournalRecord {
                         ReplicaEvent.ClockCleared _,
                         ReplicaEvent.EventsLost _,
                         ReplicaEvent.OperationsInherited _,
+                        ReplicaEvent.FloorRaised _,
                         ReplicaEvent.Purged _ -> {}
                 case ReplicaEvent.WriterRenewed renewed -> addIfAbsent(actors, renewed.writer());
                 case ReplicaEvent.GapVoided gap -> addIfAbsent(actors, gap.actor());
@@ -101,6 +104,8 @@ public final class JournalRecord {
                 out.u8(EVENTS_LOST).varint(partition).i64(forgottenUpTo);
             case ReplicaEvent.OperationsInherited(var partition, var bounds) ->
                 bounds.writeTo(out.u8(OPERATIONS_INHERITED).varint(partition));
+            case ReplicaEvent.FloorRaised(var partition, var events) ->
+                events.writeTo(out.u8(FLOOR_RAISED).varint(partition));
             case ReplicaEvent.WriterRenewed(var partition, var writer) ->
                 out.u8(WRITER_RENEWED).varint(partition).varint(actors.indexOf(writer));
             case ReplicaEvent.ClockCleared(var partition) ->
@@ -181,6 +186,7 @@ public final class JournalRecord {
             case VOTED -> new ReplicaEvent.Voted(partition);
             case EVENTS_LOST -> new ReplicaEvent.EventsLost(partition, in.i64());
             case OPERATIONS_INHERITED -> new ReplicaEvent.OperationsInherited(partition, OperationBounds.readFrom(in));
+            case FLOOR_RAISED -> new ReplicaEvent.FloorRaised(partition, PartitionClock.readFrom(in));
             case PURGED -> new ReplicaEvent.Purged(partition, in.i64(), in.i64(), in.i64(), CountChange.readFrom(in));
             case OBJECT_CHANGED, OBJECT_CHANGED_WITHOUT_OLD_DIGEST ->
                 readObjectChanged(in, partition, actors, kind == OBJECT_CHANGED);

@@ -4,6 +4,7 @@ import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.Message;
 import java.util.List;
 
@@ -49,6 +50,9 @@ public sealed interface ReplicaEvent extends Message {
 
     /// The replica treats the operation ids within `bounds`, which another replica has seen, as possibly forgotten.
     record OperationsInherited(int partition, OperationBounds bounds) implements ReplicaEvent {}
+
+    /// A fallback node has learnt that all replicas have applied `events`, some of which they may purge.
+    record FloorRaised(int partition, PartitionClock events) implements ReplicaEvent {}
 
     /// The replica has cleared its clock. The clock covered events whose rows this node had handed off to the
     /// replicas, and this node may have become a replica since its data directory was saved.

@@ -176,9 +176,16 @@ public sealed interface ReplicaReply extends Message {
     ///
     /// @param votes the votes in the order of the keys. If the objects are large, only the first keys have one
     /// @param incarnations as in [PurgeVoted]
-    record PurgeBatchVoted(long correlation, List<KeyVote> votes, long incarnations) implements OfPurge {
+    /// @param contexts the context of each key that has a vote. Only the voter's own node gets them
+    record PurgeBatchVoted(long correlation, List<KeyVote> votes, long incarnations, List<VersionVector> contexts)
+            implements OfPurge {
         public PurgeBatchVoted {
             votes = List.copyOf(votes);
+            contexts = List.copyOf(contexts);
+        }
+
+        public PurgeBatchVoted(long correlation, List<KeyVote> votes, long incarnations) {
+            this(correlation, votes, incarnations, List.of());
         }
     }
 

@@ -226,6 +226,15 @@ public sealed interface ReplicaRequest extends Message {
     /// @param digest the digest of the whole object
     record Purge(Routing routing, Key key, long digest) implements KeyChange {}
 
+    /// A [PurgeBatchVote] for a fallback node.
+    ///
+    /// @param history the events up to the contexts of the keys to which all replicas have agreed
+    record FallbackVote(Routing routing, List<DeletedKey> keys, PartitionClock history) implements BatchChange {
+        public FallbackVote {
+            keys = List.copyOf(keys);
+        }
+    }
+
     /// A [PurgeVote] for each of several keys. The reply is a [ReplicaReply.PurgeBatchVoted].
     record PurgeBatchVote(Routing routing, List<DeletedKey> keys) implements BatchChange {
         public PurgeBatchVote {

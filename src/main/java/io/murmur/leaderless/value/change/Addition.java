@@ -1,5 +1,6 @@
 package io.murmur.leaderless.value.change;
 
+import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
@@ -101,7 +102,8 @@ public final class Addition {
     /// Selects the siblings that every addition supersedes:
     ///
     /// - the markers of earlier removals;
-    /// - plain values that have lost under last-writer-wins, which would show again if the winner were removed;
+    /// - plain values that have lost under last-writer-wins, which would show again if the winner were removed.
+    ///   They stay while their times keep another value alive;
     /// - pending deadlines that apply to no live value, because they belong to an earlier life of the key;
     /// - expired values beyond the limits.
     static Predicate<Sibling> obsoleteIn(StoredObject current, Terms terms) {
@@ -112,13 +114,29 @@ public final class Addition {
                         .filter(event -> !appliesToLiveValue(event, current, isLost, terms))
                         .toList();
         long keptUpTo = lastKeptExpiryTime(current, terms);
+        boolean keepsLost = prolongsLiveValue(isLost, current, terms);
         return sibling -> sibling.isRemoval()
-                || isLost.test(sibling)
+                || (isLost.test(sibling) && !(keepsLost && sibling.isPlainValue()))
                 || pending.contains(sibling)
                 || (keptUpTo < terms.wallMillis()
                         && isDroppable(sibling)
                         && current.expiryTimeOf(sibling) > keptUpTo
                         && current.expiryTimeOf(sibling) <= terms.wallMillis());
+    }
+
+    /// Returns whether a live value would expire earlier without the lost values, whose times are deadlines too.
+    private static boolean prolongsLiveValue(Predicate<Sibling> isLost, StoredObject current, Terms terms) {
+        if (terms.conflict() != ConflictRule.LAST_WRITER
+                || !terms.isEnabled(Safeguard.LOST_VALUE_KEEPS_DEADLINE)
+                || current.siblings().stream().noneMatch(isLost)) {
+            return false;
+        }
+        StoredObject without = current.withSiblings(
+                current.siblings().stream().filter(isLost.negate()).toList());
+        return without.siblings().stream()
+                .anyMatch(value -> value.isValue()
+                        && current.keyExpiryTimeOf(value) > terms.wallMillis()
+                        && without.keyExpiryTimeOf(value) < current.keyExpiryTimeOf(value));
     }
 
     private static boolean appliesToLiveValue(

@@ -92,6 +92,12 @@ public enum MessageKind {
             ReplicaRequest.PurgeBatchVote.class,
             RequestBodies::writeBatchChange,
             RequestBodies::readPurgeBatchVote),
+    FALLBACK_VOTE(
+            191,
+            MEMBER,
+            ReplicaRequest.FallbackVote.class,
+            RequestBodies::writeFallbackVote,
+            RequestBodies::readFallbackVote),
     PURGE_BATCH(
             30,
             MEMBER,

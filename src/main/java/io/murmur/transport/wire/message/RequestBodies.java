@@ -6,6 +6,7 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.ReplicaRequest.BatchChange;
 import io.murmur.leaderless.replica.message.ReplicaRequest.Count;
+import io.murmur.leaderless.replica.message.ReplicaRequest.FallbackVote;
 import io.murmur.leaderless.replica.message.ReplicaRequest.FillVoid;
 import io.murmur.leaderless.replica.message.ReplicaRequest.ListRows;
 import io.murmur.leaderless.replica.message.ReplicaRequest.Merge;
@@ -23,6 +24,7 @@ import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import java.util.ArrayList;
@@ -139,6 +141,15 @@ final class RequestBodies {
             Fields.writeKey(key.key(), out);
             out.i64(key.digest());
         }
+    }
+
+    static void writeFallbackVote(FallbackVote vote, BytesWriter out) {
+        writeBatchChange(vote, out);
+        vote.history().writeTo(out);
+    }
+
+    static FallbackVote readFallbackVote(BytesReader in) {
+        return new FallbackVote(Fields.readRouting(in), readDeletedKeys(in), PartitionClock.readFrom(in));
     }
 
     static PurgeBatchVote readPurgeBatchVote(BytesReader in) {

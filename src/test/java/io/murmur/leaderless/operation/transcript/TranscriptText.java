@@ -179,6 +179,7 @@ final class TranscriptText {
             case ReplicaRequest.SpoolRows _ -> "spool rows";
             case ReplicaRequest.SpoolHeld _ -> "spool held";
             case ReplicaRequest.MaintainRows _ -> "maintain rows";
+            case ReplicaRequest.FallbackVote vote -> "vouch as a fallback node for " + vote.keys();
             case ReplicaRequest.Inherit _ -> "inherit operations";
             case ReplicaRequest.Joined _ -> "joined";
             case ReplicaRequest.Count _ -> "count";
@@ -277,6 +278,7 @@ final class TranscriptText {
             case ReplicaEvent.TreeCorrected(_, var segment, _) -> "corrects segment " + segment;
             case ReplicaEvent.WriterRenewed(_, var writer) -> "writes as " + writer;
             case ReplicaEvent.Voted _ -> "vouches";
+            case ReplicaEvent.FloorRaised _ -> "raises its purge floor";
             case ReplicaEvent.OperationsInherited _ -> "inherits operations";
             case ReplicaEvent.EventsLost _ -> "forgets what it remembered";
             case ReplicaEvent.ClockCleared _ -> "clears its clock";

@@ -14,6 +14,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.Foreign;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.RandomVersions;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -103,6 +104,17 @@ class JournalRecordTest {
         assertEquals(inherited, read(HexFormat.of().parseHex(golden)));
     }
 
+    @Test
+    void keepsTheBinaryFormatOfARaisedFloor() {
+        var events = new PartitionClock();
+        events.addRange(new ActorId(new NodeId(1), 2), 1, 5);
+        List<ReplicaEvent> raised = List.of(new ReplicaEvent.FloorRaised(3, events));
+        String golden = "010001" + "0e03" + "01" + "0000000000000001" + "0000000000000002" + "010104";
+
+        assertEquals(golden, HexFormat.of().formatHex(JournalRecord.encode(recorded(raised))));
+        assertEquals(raised, read(HexFormat.of().parseHex(golden)));
+    }
+
     private static List<ReplicaEvent> randomBatch(Random random) {
         RandomVersions versions = new RandomVersions(random);
         List<ReplicaEvent> batch = new ArrayList<>();
@@ -185,7 +197,7 @@ class JournalRecordTest {
     void namesTheErrorInMalformedBytes() {
         String actor = "01" + "00000000000000a100000000000000a2";
         assertRefused("format 2", "020000");
-        assertRefused("kind 14", "01" + "00" + "01" + "0e00");
+        assertRefused("kind 15", "01" + "00" + "01" + "0f00");
         assertRefused("no table of actors", "01" + "00" + "01" + "02000001" + "01");
         assertRefused("a count is 1, at most 0", "01" + actor + "01" + "02" + "00" + "01" + "01" + "01");
         assertRefused("from 3 to 2", "01" + actor + "01" + "02" + "00" + "00" + "03" + "02");
