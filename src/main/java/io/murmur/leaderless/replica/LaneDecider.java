@@ -189,11 +189,13 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                         && PurgeFloor.isOutage(cluster, replica.state().partition()));
     }
 
-    /// Answers a merge that is below the [PurgeFloor]. Another node may count its object as stored. Its rows count
-    /// once it has asked for this node's version. A command of this node must start again.
+    /// Answers a merge that is below the [PurgeFloor]. A command of this node must start again. Another node may count
+    /// its object as stored, but not its rows, because some of them may be above the floor.
     private static void skipMerge(BatchDraft draft, Loaded loaded, ClusterState cluster) {
-        if (loaded.from().equals(cluster.self()) || loaded.request() instanceof ReplicaRequest.MergeRows) {
+        if (loaded.from().equals(cluster.self())) {
             draft.refuse(loaded, Refusal.SEEN_BEFORE);
+        } else if (loaded.request() instanceof ReplicaRequest.MergeRows) {
+            draft.refuse(loaded, Refusal.NOT_AN_OWNER);
         } else {
             draft.replyStored(loaded, StoredObject.ABSENT);
         }

@@ -21,13 +21,14 @@ import java.util.List;
 final class PurgeFloor {
     private PurgeFloor() {}
 
-    /// Returns whether the request is a merge whose events are all below the floor.
+    /// Returns whether the request is a merge that may bring a purged value, because an object in it has no event
+    /// above the floor. The rows of a large collection are purged one by one.
     static boolean covers(PartitionClock floor, ReplicaRequest.Change request) {
         if (floor.isEmpty()) {
             return false;
         } else if (request instanceof ReplicaRequest.MergeRows rows) {
             return covers(floor, rows.delta().head())
-                    && rows.delta().rows().values().stream().allMatch(row -> covers(floor, row));
+                    || rows.delta().rows().values().stream().anyMatch(row -> row.isAlive() && covers(floor, row));
         }
         return request instanceof ReplicaRequest.MergeChange delta
                 ? covers(floor, delta.change())

@@ -14,6 +14,7 @@ import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -34,6 +35,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -446,6 +448,25 @@ class LaneMergeTest {
         StoredObject newer = peer.write("k", "w", null);
         substitute.handle(substitute.merge("sloppy:k", newer));
         assertEquals(newer, substitute.row("sloppy:k"));
+    }
+
+    /// The head of the late write is newer than the floor, which has only the history of the purged row.
+    @Test
+    void aSubstituteRefusesLateRowsOfWhichOneWasPurged() {
+        StoredObject row = peer.write("k", "v", null);
+        PartitionClock history = peer.replica().clock().copy();
+        StoredObject head = peer.write("head", "w", null);
+        TestLane substitute = TestLane.ofSubstitute(0xD, Safeguards.ALL);
+        substitute.handle(new ReplicaRequest.FallbackVote(substitute.routing(), List.of(), history));
+        var late = new ReplicaRequest.MergeRows(
+                substitute.routing(),
+                Key.of("sloppy:k"),
+                0,
+                new RowDelta(head, Map.of(Key.of("row"), row)),
+                ReplicaRequest.Merge.UNASKED);
+
+        assertInstanceOf(ReplicaReply.Refused.class, replyOf(substitute.handle(late)));
+        assertEquals(0, substitute.replica().tree().root());
     }
 
     /// The substitute dropped the value after hinted handoff. A replica's next write of the key contains it

@@ -43,6 +43,10 @@ public final class Addition {
         Predicate<Sibling> obsolete =
                 obsoleteIn(current, terms).and(sibling -> !(keepsDeadlines && sibling.isExpiry()));
         StoredObject after = supersede(current, obsolete.or(superseded), written, terms);
+        if (hasRemovedWinner(current, after, terms)) {
+            after = supersede(
+                    current, obsolete.or(superseded).or(current.lostToLastWriter(terms.conflict())), written, terms);
+        }
         Expiry copy = first.isValue() && first.expiry() == null ? expiryToCopy(current, first, after, terms) : null;
         if (copy == null) {
             return after;
@@ -52,6 +56,18 @@ public final class Addition {
                 ? sibling
                 : sibling.with(sibling.value(), copy, Objects.requireNonNull(sibling.part())));
         return after.withSiblings(siblings);
+    }
+
+    /// Returns whether a change has removed the last writer's value or delete, but not a value that it hid.
+    private static boolean hasRemovedWinner(StoredObject before, StoredObject after, Terms terms) {
+        if (terms.conflict() != ConflictRule.LAST_WRITER) {
+            return false;
+        }
+        Predicate<Sibling> isLost = before.lostToLastWriter(terms.conflict());
+        return after.siblings().stream().filter(isLost).count()
+                > after.siblings().stream()
+                        .filter(after.lostToLastWriter(terms.conflict()))
+                        .count();
     }
 
     /// Replaces the selected siblings with `written`. Also removes each expired value that this change would
