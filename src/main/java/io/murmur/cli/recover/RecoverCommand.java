@@ -100,6 +100,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailed, InterruptedException {
+        RowChoice.checkNodes(trusted, remainingNames);
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         String query = "/recover?nodes=" + URLEncoder.encode(String.join(",", remainingNames), StandardCharsets.UTF_8);
         try (NodeClient client = nodeOptions.connect()) {
@@ -161,7 +162,7 @@ public final class RecoverCommand implements Callable<Integer> {
             return "";
         }
         RowChoice choice = new RowChoice(rows, trusted);
-        choice.check(remainingNames);
+        choice.checkPartitions();
         out.print(choice.text());
         return choice.discardParameter();
     }

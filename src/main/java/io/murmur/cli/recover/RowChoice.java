@@ -26,22 +26,35 @@ record RowChoice(RowDisputes rows, List<String> trusted) {
 
     private static final int SHOWN_PARTITIONS_MAX = 20;
 
-    /// Checks the values of `--trust`.
+    /// Checks the node names in the values of `--trust`, which needs no comparison.
     ///
-    /// @throws CommandFailed if one of them names a node that does not remain, or a replica whose rows do not
-    ///     differ
-    void check(List<String> remainingNames) throws CommandFailed {
+    /// @throws CommandFailed if one of them names a node that does not remain
+    static void checkNodes(List<String> trusted, List<String> remainingNames) throws CommandFailed {
         for (String choice : trusted) {
-            boolean isValid = remainingNames.contains(choice)
+            if (!remainingNames.contains(choice.split("=", 2)[0])) {
+                throw invalid(choice);
+            }
+        }
+    }
+
+    /// Checks the values of `--trust` that name a partition.
+    ///
+    /// @throws CommandFailed if one of them names a replica whose rows do not differ
+    void checkPartitions() throws CommandFailed {
+        for (String choice : trusted) {
+            boolean isValid = !choice.contains("=")
                     || rows.disputes().stream()
                             .anyMatch(dispute -> dispute.replicas().stream()
                                     .anyMatch(replica -> choice.equals(choiceOf(replica, dispute))));
             if (!isValid) {
-                throw new CommandFailed(
-                        ExitCode.USAGE,
-                        "--trust " + choice + " names neither one of --nodes nor a replica whose rows differ");
+                throw invalid(choice);
             }
         }
+    }
+
+    private static CommandFailed invalid(String choice) {
+        return new CommandFailed(
+                ExitCode.USAGE, "--trust " + choice + " names neither one of --nodes nor a replica whose rows differ");
     }
 
     /// Returns the value of the parameter `discard` of `/recover`, which is empty if all replicas stay.

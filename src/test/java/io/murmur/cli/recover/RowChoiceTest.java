@@ -8,8 +8,13 @@ import io.murmur.server.http.status.RowDisputes;
 import io.murmur.server.http.status.RowDisputes.Dispute;
 import io.murmur.server.http.status.RowDisputes.Replica;
 import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 final class RowChoiceTest {
 
@@ -52,9 +57,25 @@ final class RowChoiceTest {
 
     @Test
     void refusesAChoiceThatNamesNoReplica() throws CommandFailed {
-        List<String> nodes = List.of("n1", "n2", "n3");
-        trusting("n3", "n1=orders/2").check(nodes);
-        assertThrows(CommandFailed.class, () -> trusting("n4").check(nodes));
-        assertThrows(CommandFailed.class, () -> trusting("n1=orders/3").check(nodes));
+        trusting("n3", "n1=orders/2").checkPartitions();
+        assertThrows(CommandFailed.class, () -> trusting("n1=orders/3").checkPartitions());
+    }
+
+    @Test
+    void refusesANodeThatDoesNotRemainBeforeItConnects(@TempDir Path folder) throws CommandFailed {
+        RowChoice.checkNodes(List.of("n2", "n1=orders/2"), List.of("n1", "n2"));
+        // Without its configuration file, the command could only fail with another message.
+        String missing = folder.resolve("missing.conf").toString();
+        for (String choice : List.of("n3", "n3=orders/2")) {
+            RecoverCommand command = new RecoverCommand(Map.of());
+            new CommandLine(command).parseArgs("--nodes", "n1,n2", "--trust", choice, "--config", missing);
+
+            CommandFailed refusal = assertThrows(CommandFailed.class, command::call);
+
+            assertEquals(ExitCode.USAGE, refusal.exitCode());
+            assertEquals(
+                    "--trust " + choice + " names neither one of --nodes nor a replica whose rows differ",
+                    refusal.getMessage());
+        }
     }
 }
