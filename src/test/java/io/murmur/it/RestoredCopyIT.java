@@ -56,9 +56,11 @@ final class RestoredCopyIT {
             fleet.start(0);
             await("it stops", LIMIT, () -> !fleet.isRunning(0));
             assertSaid(fleet, "it was rolled back. Restore the newer data directory");
+            assertEquals(70, fleet.stop(0), "the exit code of a running node");
             fleet.start(0);
             await("it is refused", LIMIT, () -> !fleet.isRunning(0));
             assertSaid(fleet, "it was rolled back. Start the node with --accept-loss");
+            assertEquals(3, fleet.stop(0), "the exit code of a refused start");
 
             Path accepted = Files.createFile(fleet.dataDirectory(0).resolve("accept-loss"));
             fleet.start(0);
