@@ -119,7 +119,7 @@ public record LibraryLoader(TargetSession session) {
                 : null;
     }
 
-    /// Returns whether an error says that a member of the cluster runs a release without functions.
+    /// Returns whether an error says that a member of the cluster runs a release without the command.
     public static boolean isBeforeUpgrade(Reply.Failure failure) {
         return failure.code().equals("NOTSUPPORTED") || failure.message().startsWith("unknown ");
     }

@@ -5,6 +5,8 @@ import io.murmur.backup.archive.KeyReader;
 import io.murmur.backup.archive.Manifest;
 import io.murmur.backup.archive.ReplyEntry;
 import io.murmur.backup.export.Layout;
+import io.murmur.backup.load.KeyNames;
+import io.murmur.backup.load.LibraryLoader;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetSession;
@@ -15,18 +17,24 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import io.murmur.transport.redis.Resp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Restores the replies that `KV.ONCE` keeps, so that a client's retry does not execute its command again.
 ///
 /// A reply goes to the group that now has the key of its command. The key of a reply from `raft` is unknown. That reply
 /// is restored only if one Raft group has all the slots of its former group, because a copy for each group could
-/// exceed the data many times. Not thread-safe.
+/// exceed the data many times.
+///
+/// Replies are omitted with a warning if a node runs an earlier release, if the user lacks the permission, or if their
+/// namespace has another protocol or more groups. Any other obstacle fails the restore. Not thread-safe.
 final class ReplyRestore {
 
     private static final int COMMAND_BYTES = 16 << 10;
@@ -51,7 +59,12 @@ final class ReplyRestore {
     private long lastCommandBytes;
     private long batchBytes;
     private long restoredCount;
-    private long omittedCount;
+
+    /// The number of replies for each expected reason to omit them.
+    private final Map<String, Long> omittedCounts = new LinkedHashMap<>();
+
+    private long refusedCount;
+    private String firstRefusal = "";
 
     ReplyRestore(SelectedKeys selectedKeys, TargetCluster cluster, TargetSession session) {
         this.selectedKeys = selectedKeys;
@@ -66,56 +79,85 @@ final class ReplyRestore {
                 || !selectedKeys.backup().hasReplies()) {
             return;
         }
-        List<Layout.Namespace> targets = writableNamespaces();
+        Reply layout = layoutIfPermitted();
         for (ClusterState.Namespace source : selectedKeys.namespaces()) {
             String name = cluster.namespaceOf(
                             Key.inDatabase(0, Selection.prefixOf(source.name()).bytes()))
                     .name();
-            restore(
-                    source,
-                    targets.stream()
-                            .filter(target -> target.name().equals(name))
-                            .findAny()
-                            .orElse(null));
+            KeyReader reader = selectedKeys.archive().read(selectedKeys.backup(), Manifest.repliesName(source.name()));
+            Layout.Namespace target = layout instanceof Reply.Failure ? null : namespaceIn(layout, name);
+            for (DumpedKey stored = reader.next(); stored != null; stored = reader.next()) {
+                if (stored.expiresAt() <= cluster.nowMillis()) {
+                    continue;
+                }
+                ReplyEntry entry = ReplyEntry.fromEntry(stored);
+                if (layout instanceof Reply.Failure failure) {
+                    recordError(failure, entry.replies().size());
+                } else if (target == null) {
+                    refuse(
+                            "a plan has removed the namespace " + name,
+                            entry.replies().size());
+                } else {
+                    add(entry, target);
+                }
+            }
         }
         send();
         if (restoredCount > 0) {
             out.println("Restored replies of KV.ONCE: " + restoredCount + ".");
         }
-        if (omittedCount > 0) {
-            out.println("Warning: replies of KV.ONCE that this cluster cannot take: " + omittedCount + ". Their"
-                    + " namespace has another protocol or more groups, the user lacks +kv.backup, or a node runs an"
-                    + " earlier release. A retry of such a command executes again.");
+        omittedCounts.forEach(
+                (cause, count) -> out.println("Warning: replies of KV.ONCE that this cluster cannot take: " + count
+                        + ". A retry of such a command executes again. Cause: " + cause + "."));
+    }
+
+    /// Throws if [#run] has met an unexpected error. The caller restores the keys first, because they matter more.
+    void failIfRefused() throws CommandFailed {
+        if (refusedCount > 0) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "the restore is incomplete: the cluster has refused replies of KV.ONCE: " + refusedCount
+                            + ". A retry of such a command executes again. The first error was: " + firstRefusal);
         }
     }
 
-    /// Returns no namespaces if the user may not restore replies. Earlier releases did not need that permission.
-    private List<Layout.Namespace> writableNamespaces() throws CommandFailed, InterruptedException {
+    /// Returns the reply to `KV.BACKUP LAYOUT`, or the error if the user may not restore replies. Earlier releases did
+    /// not need that permission.
+    private Reply layoutIfPermitted() throws CommandFailed, InterruptedException {
         // No group has this number, so a permitted request gets another error.
-        boolean isForbidden = session.sendOptional("KV.BACKUP", "REPLIES", -1, "", "") instanceof Reply.Failure failure
-                && failure.code().equals("NOPERM");
-        return !isForbidden && session.sendOptional("KV.BACKUP", "LAYOUT") instanceof Reply.Array layout
-                ? Layout.parse(layout).namespaces()
-                : List.of();
+        return session.sendOptional("KV.BACKUP", "REPLIES", -1, "", "") instanceof Reply.Failure failure
+                        && failure.code().equals("NOPERM")
+                ? failure
+                : session.sendOptional("KV.BACKUP", "LAYOUT");
     }
 
-    private void restore(ClusterState.Namespace source, Layout.@Nullable Namespace target)
-            throws IOException, CommandFailed, InterruptedException {
-        KeyReader reader = selectedKeys.archive().read(selectedKeys.backup(), Manifest.repliesName(source.name()));
-        for (DumpedKey stored = reader.next(); stored != null; stored = reader.next()) {
-            if (stored.expiresAt() > cluster.nowMillis()) {
-                add(ReplyEntry.fromEntry(stored), target);
-            }
+    private static Layout.@Nullable Namespace namespaceIn(Reply layout, String name) {
+        return Layout.parse(layout).namespaces().stream()
+                .filter(namespace -> namespace.name().equals(name))
+                .findAny()
+                .orElse(null);
+    }
+
+    private void add(ReplyEntry entry, Layout.Namespace target) throws CommandFailed, InterruptedException {
+        if (target.groups().isEmpty() || !(entry.knowsKey() || target.isRaft())) {
+            omit(
+                    "the namespace " + target.name() + " now has the protocol " + target.setting("protocol"),
+                    entry.replies().size());
+            return;
         }
-    }
-
-    private void add(ReplyEntry entry, Layout.@Nullable Namespace target) throws CommandFailed, InterruptedException {
-        Long group = target == null ? null : groupOf(entry, target);
+        int slotsPerGroup = SlotHash.SLOTS / target.groups().size();
+        if (entry.slots() > slotsPerGroup) {
+            omit(
+                    "the namespace " + target.name() + " now has more groups",
+                    entry.replies().size());
+            return;
+        }
+        long group = target.groups().get(entry.firstSlot() / slotsPerGroup);
         Value key = entry.knowsKey() ? Value.ofOwned(entry.key().bytes()) : Value.EMPTY;
         for (StoredReply reply : entry.replies()) {
             int bytes = StoredReply.encode(List.of(reply)).length;
-            if (group == null || bytes > cluster.valueBytesMax()) {
-                omittedCount++;
+            if (bytes > cluster.valueBytesMax()) {
+                refuse("a reply of " + bytes + " bytes exceeds murmur.redis.value-bytes-max", 1);
             } else {
                 deliveryFor(group, key, bytes).replies().add(reply);
                 lastCommandBytes += bytes;
@@ -140,26 +182,37 @@ final class ReplyRestore {
         return batch.getLast();
     }
 
-    /// Returns the group in which a retry looks for the replies, or null if that is unknown.
-    private static @Nullable Long groupOf(ReplyEntry entry, Layout.Namespace target) {
-        if (target.groups().isEmpty() || !(entry.knowsKey() || target.isRaft())) {
-            return null;
-        }
-        int slots = SlotHash.SLOTS / target.groups().size();
-        return entry.slots() <= slots ? target.groups().get(entry.firstSlot() / slots) : null;
-    }
-
     private void send() throws CommandFailed, InterruptedException {
         List<TargetSession.Result> results =
                 session.sendAll(batch.stream().map(Delivery::toCommand).toList());
         for (int i = 0; i < results.size(); i++) {
-            if (results.get(i).reply() instanceof Reply.Failure) {
-                omittedCount += batch.get(i).replies().size();
+            if (results.get(i).reply() instanceof Reply.Failure failure) {
+                recordError(failure, batch.get(i).replies().size());
             } else {
                 restoredCount += batch.get(i).replies().size();
             }
         }
         batch.clear();
         batchBytes = 0;
+    }
+
+    private void recordError(Reply.Failure failure, long count) {
+        String text = KeyNames.maskControlCharacters(failure.text());
+        if (failure.code().equals("NOPERM")) {
+            omit("the user lacks a permission (" + text + ")", count);
+        } else if (LibraryLoader.isBeforeUpgrade(failure)) {
+            omit("a node runs an earlier release", count);
+        } else {
+            refuse(text, count);
+        }
+    }
+
+    private void omit(String cause, long count) {
+        omittedCounts.merge(cause, count, Long::sum);
+    }
+
+    private void refuse(String error, long count) {
+        firstRefusal = refusedCount == 0 ? error : firstRefusal;
+        refusedCount += count;
     }
 }

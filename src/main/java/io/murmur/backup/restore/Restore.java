@@ -244,7 +244,8 @@ public record Restore(
             @Nullable UserRestore userRestore)
             throws IOException, CommandFailed, InterruptedException {
         LoadResult fenceResult = loadFences(survey);
-        new ReplyRestore(selectedKeys, cluster, session).run(out);
+        ReplyRestore replies = new ReplyRestore(selectedKeys, cluster, session);
+        replies.run(out);
         for (String script : scripts) {
             session.sendOrThrow(0, "SCRIPT", "LOAD", script.getBytes(StandardCharsets.ISO_8859_1));
         }
@@ -262,6 +263,7 @@ public record Restore(
         }
         failIfRefused(result, "key");
         failIfRefused(fenceResult, "fence");
+        replies.failIfRefused();
     }
 
     private void failIfRefused(LoadResult result, String noun) throws CommandFailed {

@@ -2,6 +2,7 @@ package io.murmur.cli.restore;
 
 import static io.murmur.cli.restore.CommandRuns.assertSays;
 import static io.murmur.cli.restore.CommandRuns.run;
+import static io.murmur.cli.restore.CommandRuns.runFailing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -75,7 +76,10 @@ final class ReplyBackupTest {
             """;
         try (OperatedNodes target = Targets.start(folder.resolve("target"), swapped);
                 TargetSession client = Targets.cluster(target.plainPort(1)).session()) {
-            assertSays("that this cluster cannot take: " + (MANY + 2 * KEYS + 1) + ".", restore(target));
+            assertSays(
+                    "that this cluster cannot take: " + (MANY + 2 * KEYS + 1) + ". A retry of such a command executes"
+                            + " again. Cause: the namespace default now has more groups.",
+                    restore(target));
 
             assertRetriesReturn(1, client, "spread:");
             assertRetriesReturn(1, client, "paxos:");
@@ -106,6 +110,38 @@ final class ReplyBackupTest {
             restore(target, "--at", "latest");
 
             assertRetriesReturn(1, client, "");
+        }
+    }
+
+    @Test
+    void warnsOfAMissingPermissionAndFailsOnOtherErrors() throws Exception {
+        try (OperatedNodes node = Targets.start(folder.resolve("node"));
+                TargetSession client = Targets.cluster(node.plainPort(1)).session()) {
+            client.sendOrThrow(0, "SET", "paxos:full", "v".repeat(400_000));
+            client.sendOrThrow(0, "KV.ONCE", "large", "GETDEL", "paxos:full");
+            client.sendOrThrow(0, "SET", "key", "value");
+            run(BackupCommand.create(Map.of(), false), "create", archive(), "--address", node.httpAddress(1));
+        }
+        try (OperatedNodes target = Targets.start(folder.resolve("target"));
+                TargetSession client = Targets.cluster(target.plainPort(1)).session()) {
+            client.sendOrThrow(0, "ACL", "SETUSER", "old", "on", ">secret", "allkeys", "+@all", "-kv.backup|replies");
+            String[] arguments = {"--from", archive(), "--address", target.httpAddress(1), "--skip-users"};
+            String warning = run(
+                    new CommandLine(new RestoreCommand(Map.of("MURMUR_PASSWORD", "secret"), false)),
+                    Stream.concat(Stream.of(arguments), Stream.of("--user", "old"))
+                            .toArray(String[]::new));
+            assertSays("cannot take: 1.", warning);
+            assertSays("Cause: the user lacks a permission (NOPERM", warning);
+            assertEquals("value", Resp.text(client.send(0, "GETDEL", "key")));
+
+            // The register has no room for the reply.
+            client.sendOrThrow(0, "RPUSH", "paxos:full", "a".repeat(900_000));
+            client.sendOrThrow(0, "RPUSH", "paxos:full", "b".repeat(900_000));
+            String error = runFailing(new CommandLine(new RestoreCommand(Map.of(), false)), arguments);
+            assertSays("has refused replies of KV.ONCE: 1.", error);
+            assertSays("TOOLARGE", error);
+            assertFalse(error.contains("cannot take"), error);
+            assertEquals("value", get(client, "key"));
         }
     }
 
