@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Writes one backup: first its parts, one at a time, and then the manifest. A part holds the keys of one partition
+/// Writes one backup: first its parts, and then the manifest. A part holds the keys of one partition
 /// of a namespace. Not thread-safe.
 ///
 /// Backups are incremental. Each part is compared with the same part of the cluster's previous backup, and only the
@@ -47,7 +47,7 @@ public final class BackupWriter implements AutoCloseable {
     private final Map<PartId, Manifest.Part> previousParts = new LinkedHashMap<>();
     private final Map<PartId, Manifest.Part> finishedParts = new LinkedHashMap<>();
     private final Set<PartId> startedParts = new HashSet<>();
-    private @Nullable Part openPart;
+    private final Map<PartId, Part> openParts = new LinkedHashMap<>();
     private long progressSavedNanos = System.nanoTime();
     private boolean allowsSiblingExpiries;
     private boolean isCommitted;
@@ -94,35 +94,36 @@ public final class BackupWriter implements AutoCloseable {
                 Descriptor.allowSiblingExpiries(files.store(), files.key());
                 allowsSiblingExpiries = true;
             }
-            // If the next call fails, the layer may end in the middle of an entry. Clearing `openPart` keeps such a
+            // If the next call fails, the layer may end in the middle of an entry. Removing the part keeps such a
             // layer out of the saved progress.
-            openPart = null;
+            openParts.remove(partId);
             writer.add(key);
-            openPart = this;
+            openParts.put(partId, this);
             saveProgressIfDue();
         }
 
         public void finish() throws IOException {
             checkOpen();
-            openPart = null;
+            openParts.remove(partId);
             finishedParts.put(partId, writer.finish(partId.namespace(), partId.partition()));
             saveProgressIfDue();
         }
 
         private void checkOpen() {
-            if (!equals(openPart)) {
-                throw new IllegalStateException(partId + " is finished, or another part has begun");
+            if (!equals(openParts.get(partId))) {
+                throw new IllegalStateException(partId + " is finished, or was started again");
             }
         }
     }
 
-    /// Starts a part. This discards any unfinished part, and any earlier attempt to write the same partition.
+    /// Starts a part. This discards any earlier attempt to write the same partition. Other parts may be unfinished.
     public Part part(String namespace, int partition) {
         PartId partId = new PartId(namespace, partition);
         startedParts.add(partId);
         finishedParts.remove(partId);
-        openPart = new Part(partId);
-        return openPart;
+        Part part = new Part(partId);
+        openParts.put(partId, part);
+        return part;
     }
 
     /// Returns the existing layers on which to write the differences, or an empty list if the part should be
@@ -197,7 +198,7 @@ public final class BackupWriter implements AutoCloseable {
     private void saveProgress() throws IOException {
         Map<PartId, Manifest.Part> parts = new LinkedHashMap<>(previousParts);
         parts.putAll(finishedParts);
-        if (openPart != null) {
+        for (Part openPart : openParts.values()) {
             Manifest.Part partialPart =
                     openPart.writer.writtenSoFar(openPart.partId.namespace(), openPart.partId.partition());
             parts.put(openPart.partId, partialPart);

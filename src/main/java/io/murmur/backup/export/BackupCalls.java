@@ -29,11 +29,11 @@ record BackupCalls(TargetSession session) {
         return throwIfError(session.send(buildCommand(arguments)));
     }
 
-    /// Sends a step of a cut like [#send], but returns null if the leader runs a release without that step.
+    /// Sends a subcommand like [#send], but returns null if a node runs a release that lacks it.
     @Nullable
     Reply sendIfSupported(Object... arguments) throws CommandFailed, InterruptedException {
         Reply reply = session.send(buildCommand(arguments));
-        return reply instanceof Reply.Failure failure && failure.code().equals("NOTSUPPORTED")
+        return reply instanceof Reply.Failure failure && LibraryLoader.isBeforeUpgrade(failure)
                 ? null
                 : throwIfError(reply);
     }

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// every write that was acknowledged before [#read] was called. For a backup, it also reads the *fences*: the highest
 /// fencing token that each key has seen.
 ///
-/// [CutReader] reads `raft` namespaces, and [PagedReader] reads all other namespaces. Not thread-safe.
+/// [CutReader] reads `raft` namespaces, and [PagedReader] reads all other namespaces, except that [ReplyReader] reads
+/// the `paxos` keys of a backup. Not thread-safe.
 public final class ClusterReader implements AutoCloseable {
 
     private static final int CUT_ATTEMPTS_MAX = 10;
@@ -174,9 +175,12 @@ public final class ClusterReader implements AutoCloseable {
     private void readPaged(Layout.Namespace namespace, KeySink sink)
             throws IOException, CommandFailed, InterruptedException {
         PagedReader reader = new PagedReader(calls, layout, namespace, throttle);
-        reader.read(sink);
-        if (fenceReader != null && !namespace.groups().isEmpty()) {
-            lastTokens.put(namespace.name(), fenceReader.readPaxosFences(namespace));
+        FenceReader paxosFences = namespace.groups().isEmpty() ? null : fenceReader;
+        if (paxosFences == null || !paxosFences.replyReader().readPaxos(namespace, sink)) {
+            reader.read(sink);
+        }
+        if (paxosFences != null) {
+            lastTokens.put(namespace.name(), paxosFences.readPaxosFences(namespace));
         }
         if (reader.hasMissedReplicas()) {
             warnings.add("Not all replicas of namespace " + namespace.name()

@@ -25,8 +25,6 @@ final class FenceReader {
     private final KeySink sink;
     private final ReplyReader replyReader;
     private long highestFence;
-    /// Whether the last scan of a Paxos group may have passed replies.
-    private boolean mayHaveReplies;
 
     /// @param sink receives each fence in the form of [Fence#toEntry]
     /// @param replyReader reads the replies of `KV.ONCE`, which are stored beside the fences
@@ -78,10 +76,6 @@ final class FenceReader {
             lastIssued = Math.max(
                     lastIssued, scanPaxosGroup(namespace, namespace.groups().get(part), true));
             sink.endPart();
-            // A backup writes one part at a time, so the replies need a second scan.
-            if (mayHaveReplies) {
-                replyReader.readPaxos(namespace, part);
-            }
         }
         return lastIssued;
     }
@@ -107,9 +101,7 @@ final class FenceReader {
         // A page consists of its last key (nil at the end), the last issued token, and the fences.
         List<Reply> page = Resp.elements(calls.send("FENCES", group));
         long lastIssued = Resp.number(page.get(1), 0);
-        mayHaveReplies = false;
         while (page.getFirst() instanceof Reply.Bulk previousKey) {
-            mayHaveReplies |= !ReplyReader.lacksReplies(page);
             for (Reply fence : passesFencesToSink ? Resp.elements(page.get(2)) : List.<Reply>of()) {
                 List<Reply> fields = Resp.elements(fence);
                 add(new Fence(Key.ofOwned(BackupCalls.bytesOf(fields.getFirst())), Resp.number(fields.getLast(), 0)));

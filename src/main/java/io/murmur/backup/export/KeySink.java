@@ -7,12 +7,12 @@ import java.io.IOException;
 /// namespace.
 public interface KeySink {
 
-    /// Sets the position to which [#rewind] returns. The parts that follow belong to one consistent cut, which is a
-    /// frozen state of one or more Raft groups.
+    /// Sets the position to which [#rewind] returns. The parts that follow belong to one `paxos` namespace, or to one
+    /// consistent cut, which is a frozen state of one or more Raft groups.
     void mark() throws IOException;
 
-    /// Discards the parts since the last [#mark]. A leader has lost their cut, for example in an election, so the
-    /// reader sends them again.
+    /// Discards the parts since the last [#mark]. The reader sends them again, for example because a leader has lost
+    /// their cut in an election.
     void rewind() throws IOException;
 
     /// Starts a part. The keys up to [#endPart] belong to it.

@@ -8,6 +8,7 @@ import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.engine.StoredReply;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
@@ -18,12 +19,9 @@ import java.util.List;
 /// Reads the replies that `KV.ONCE` keeps, so that a retry after a restore does not execute its command again. Not
 /// thread-safe.
 ///
-/// Replies are read together with the keys or after them. So the backup has the reply of every command whose effect it
-/// has. In `paxos`, it can also have the reply of a command that ran after its key was read.
+/// Replies are read from the same state as their keys. So the backup has the reply of a command exactly if it has the
+/// effect.
 final class ReplyReader {
-
-    /// The position of the replies in a page of `KV.BACKUP FENCES`.
-    private static final int REPLIES_INDEX = 3;
 
     private final BackupCalls calls;
     private final ReadThrottle throttle;
@@ -64,31 +62,65 @@ final class ReplyReader {
         sink.endPart();
     }
 
-    /// Reads the replies of a Paxos group.
-    void readPaxos(Layout.Namespace namespace, int part) throws IOException, CommandFailed, InterruptedException {
-        long group = namespace.groups().get(part);
-        sink.beginPart(namespace.name(), part);
-        List<Reply> page = Resp.elements(calls.send("FENCES", group));
-        while (page.getFirst() instanceof Reply.Bulk previousKey) {
-            isComplete &= page.size() > REPLIES_INDEX;
-            for (Reply register : repliesIn(page)) {
-                List<Reply> fields = Resp.elements(register);
-                Key key = Key.ofOwned(BackupCalls.bytesOf(fields.getFirst()));
-                add(new ReplyEntry(key, key.slot(), 1, StoredReply.decode(BackupCalls.bytesOf(fields.getLast()))));
+    /// Reads the keys of a `paxos` namespace together with their replies.
+    ///
+    /// @return false if a node of an earlier release cannot do that. The caller must then read only the keys
+    boolean readPaxos(Layout.Namespace namespace, KeySink keySink)
+            throws IOException, CommandFailed, InterruptedException {
+        keySink.mark();
+        for (int part = 0; part < namespace.groups().size(); part++) {
+            if (!readPaxosGroup(namespace, part, keySink)) {
+                keySink.rewind();
+                // The keys will be read at another time, so the replies that were read do not match them.
+                for (int begun = 0; begun <= part; begun++) {
+                    sink.beginPart(namespace.name(), begun);
+                    sink.endPart();
+                }
+                isComplete = false;
+                return false;
             }
-            throttle.beforePage(namespace.name(), 1, 1, 0);
-            page = Resp.elements(calls.send("FENCES", group, previousKey.bytes()));
         }
-        sink.endPart();
+        return true;
     }
 
-    /// Returns whether a page of `KV.BACKUP FENCES` shows that its keys have no replies.
-    static boolean lacksReplies(List<Reply> page) {
-        return page.size() > REPLIES_INDEX && repliesIn(page).isEmpty();
+    private boolean readPaxosGroup(Layout.Namespace namespace, int part, KeySink keySink)
+            throws IOException, CommandFailed, InterruptedException {
+        long group = namespace.groups().get(part);
+        keySink.beginPart(namespace.name(), part);
+        sink.beginPart(namespace.name(), part);
+        throttle.beforePage(namespace.name(), part, namespace.groups().size(), 0);
+        for (Reply reply = calls.sendIfSupported("REGISTERS", group); reply != null; ) {
+            List<Reply> page = Resp.elements(reply);
+            for (Reply register : Resp.elements(page.getLast())) {
+                addRegister(Resp.elements(register), keySink);
+            }
+            if (!(page.getFirst() instanceof Reply.Bulk lastKey)) {
+                keySink.endPart();
+                sink.endPart();
+                return true;
+            }
+            long hash = Key.ofOwned(lastKey.bytes()).hash();
+            throttle.beforePage(namespace.name(), part, namespace.groups().size(), hash);
+            reply = calls.sendIfSupported("REGISTERS", group, lastKey.bytes());
+        }
+        return false;
     }
 
-    private static List<Reply> repliesIn(List<Reply> page) {
-        return page.size() > REPLIES_INDEX ? Resp.elements(page.get(REPLIES_INDEX)) : List.of();
+    /// The fields are the key, its expiry time (negative for none), its `DUMP` payload (nil if the key does not
+    /// exist), and its replies.
+    private void addRegister(List<Reply> fields, KeySink keySink) throws IOException {
+        Key key = Key.ofOwned(BackupCalls.bytesOf(fields.get(0)));
+        if (fields.get(2) instanceof Reply.Bulk payload) {
+            long expiresAt = Resp.number(fields.get(1), -1);
+            var dumped =
+                    new DumpedKey(key, expiresAt < 0 ? DumpedKey.NEVER : expiresAt, Value.ofOwned(payload.bytes()));
+            throttle.countKey(dumped);
+            keySink.add(dumped);
+        }
+        List<StoredReply> replies = StoredReply.decode(BackupCalls.bytesOf(fields.get(3)));
+        if (!replies.isEmpty()) {
+            add(new ReplyEntry(key, key.slot(), 1, replies));
+        }
     }
 
     private void add(ReplyEntry replies) throws IOException {

@@ -9,6 +9,7 @@ import io.murmur.engine.Engine;
 import io.murmur.engine.Sequenced;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
+import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.FunctionsVersion;
 import io.murmur.engine.keyspace.HiddenKeys;
@@ -250,6 +251,21 @@ final class Execution {
     /// Returns a workspace for a dry run on the value that this replica has accepted. Changes to it are discarded.
     Workspace openDryRun(Key key) {
         return openWorkspace(new Register(key, registers.find(key)), 0);
+    }
+
+    /// Runs a command whose only argument is the key of a register, and discards its changes.
+    Reply inspect(String command, Register register) {
+        Key key = register.key();
+        try {
+            return engine.runOrAbortIfUnknown(
+                    Request.ofBytes(Value.of(command).bytes(), key.name()),
+                    openUnlimitedWorkspace(register),
+                    Client.forDatabase(key.database()));
+        } catch (CommandDefect defect) {
+            return defect.reply();
+        } catch (Aborted aborted) {
+            return aborted.reply();
+        }
     }
 
     long tokenFloor() {

@@ -1,7 +1,6 @@
 package io.murmur.consensus.paxos;
 
 import io.murmur.consensus.group.rows.WantedRows;
-import io.murmur.engine.StoredReply;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.machine.Key;
@@ -13,19 +12,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Lists the fences of a group, which are the highest fencing tokens that its keys have seen, and the replies that
-/// `KV.ONCE` keeps with them. It reads one page of registers from a majority, with a [Survey]. If that majority does
-/// not agree on a register, the register is read through the proposer. Not thread-safe.
+/// Lists the fences of a group, which are the highest fencing tokens that its keys have seen. It reads one page of
+/// registers from a majority, with a [Survey]. If that majority does not agree on a register, the register is read
+/// through the proposer. Not thread-safe.
 public final class FenceListing implements GroupTask.Work {
 
     /// The internal command `KV.FENCES [key]`, which reads the page of registers after a key. Without a key, it reads
     /// the first page. Clients cannot send it.
     ///
-    /// The reply has four elements:
+    /// The reply has three elements:
     /// 1. the last key of the page, or nil if there are no more pages,
-    /// 2. the highest token of these registers, of all purged registers, and the token floor,
-    /// 3. a key and a token for each fence, and
-    /// 4. a key and its [encoded][StoredReply#encode] replies for each key that has any, since version 0.8.
+    /// 2. the highest token of these registers, of all purged registers, and the token floor, and
+    /// 3. a key and a token for each fence.
     public static final String COMMAND = "KV.FENCES";
 
     private static final int PAGE_ROWS = 500;
@@ -35,7 +33,6 @@ public final class FenceListing implements GroupTask.Work {
     private final Execution execution;
     private final GroupTask task;
     private final Map<Key, Long> fences = new TreeMap<>();
-    private final Map<Key, Reply> replies = new TreeMap<>();
     private @Nullable Key lastKey;
     private long lastToken;
     private int pendingReads;
@@ -71,8 +68,7 @@ public final class FenceListing implements GroupTask.Work {
                     new Reply.Array(fences.entrySet().stream()
                             .map(fence ->
                                     Reply.array(Reply.bulk(fence.getKey().bytes()), Reply.number(fence.getValue())))
-                            .toList()),
-                    new Reply.Array(List.copyOf(replies.values()))));
+                            .toList())));
         }
     }
 
@@ -99,10 +95,6 @@ public final class FenceListing implements GroupTask.Work {
         long fence = Pages.decodeCounter(register.find(HiddenKeys.fence(key)));
         if (fence > 0 && execution.belongsToGroup(key)) {
             fences.put(key, fence);
-        }
-        List<StoredReply> stored = register.onceReplies();
-        if (!stored.isEmpty() && execution.belongsToGroup(key)) {
-            replies.put(key, Reply.array(Reply.bulk(key.bytes()), Reply.bulk(StoredReply.encode(stored))));
         }
     }
 }

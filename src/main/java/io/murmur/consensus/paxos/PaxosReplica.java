@@ -332,6 +332,9 @@ public final class PaxosReplica {
             return new Listing(context, proposer, execution, task, walk);
         }
         Request request = operation.commands().getFirst();
+        if (request.is(0, RegisterDump.COMMAND)) {
+            return new RegisterDump(context, proposer, execution, task, request);
+        }
         return request.is(0, FenceListing.COMMAND)
                 ? new FenceListing(context, proposer, execution, task, request)
                 : new TokenRaise(context, task, request.number(1));

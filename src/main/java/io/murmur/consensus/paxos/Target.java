@@ -63,7 +63,9 @@ record Target(Key key, Use use) {
     static boolean isGroupTask(GroupOperation operation) {
         return operation instanceof GroupOperation.Walk
                 || (operation instanceof GroupOperation.Command(var command)
-                        && (command.is(0, FenceListing.COMMAND) || command.is(0, LockCommands.RAISE_TOKEN)));
+                        && (command.is(0, FenceListing.COMMAND)
+                                || command.is(0, RegisterDump.COMMAND)
+                                || command.is(0, LockCommands.RAISE_TOKEN)));
     }
 
     /// Returns the first command of an operation, without the wrappers `KV.ONCE` and `KV.FENCE`.

@@ -2,6 +2,7 @@ package io.murmur.backup.export;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +11,9 @@ import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.backup.load.Targets;
+import io.murmur.cli.migrate.RewritingProxy;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Key;
 import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RawClient;
@@ -21,12 +24,19 @@ import io.murmur.transport.redis.Resp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +74,9 @@ final class ClusterReaderTest {
         }
 
         @Override
-        public void beginPart(String namespace, int part) {}
+        public void beginPart(String namespace, int part) {
+            next.beginPart(namespace, part);
+        }
 
         @Override
         public void add(DumpedKey key) throws IOException {
@@ -94,6 +106,39 @@ final class ClusterReaderTest {
 
         @Override
         public void endPart() {}
+    }
+
+    /// A sink that keeps the last attempt of each part, as a backup does.
+    private static final class CollectingSink implements KeySink {
+        private final Map<String, List<DumpedKey>> parts = new TreeMap<>();
+        private List<DumpedKey> entries = new ArrayList<>();
+
+        @Override
+        public void mark() {}
+
+        @Override
+        public void rewind() {}
+
+        @Override
+        public void beginPart(String namespace, int part) {
+            entries = new ArrayList<>();
+            parts.put(namespace + "/" + part, entries);
+        }
+
+        @Override
+        public void add(DumpedKey key) {
+            entries.add(key);
+        }
+
+        @Override
+        public void endPart() {}
+
+        Set<Key> keys() {
+            return parts.values().stream()
+                    .flatMap(List::stream)
+                    .map(DumpedKey::key)
+                    .collect(Collectors.toSet());
+        }
     }
 
     @TempDir
@@ -137,6 +182,53 @@ final class ClusterReaderTest {
             long token = Resp.number(client.sendOrThrow(0, "KV.UNFENCE", "spread:key"), 0);
             assertTrue(token > 0);
             assertEquals(token, reader.fencingTokens().get("default"));
+        }
+    }
+
+    @Test
+    void hasTheReplyOfAPaxosCommandExactlyIfItHasTheEffect() throws Exception {
+        try (OperatedNodes node = Targets.start(folder);
+                TargetSession client = Targets.cluster(node.plainPort(1)).session();
+                ClusterReader reader = readerOf(Targets.cluster(node.plainPort(1)))) {
+            setAll(client, "paxos:{one}", "old");
+            Callable<?> deleteAll = () -> client.sendAll(IntStream.range(0, KEYS)
+                    .mapToObj(key -> new TargetCommand(0, Resp.request("KV.ONCE", key, "DEL", "paxos:{one}" + key)))
+                    .toList());
+            CollectingSink remaining = new CollectingSink();
+            CollectingSink deleted = new CollectingSink();
+
+            reader.read(new DisturbingSink(remaining, deleteAll), new DiscardingSink(), deleted);
+
+            assertFalse(remaining.keys().isEmpty() || deleted.keys().isEmpty(), "the deletes fall between two pages");
+            assertTrue(Collections.disjoint(remaining.keys(), deleted.keys()), "a reply lacks its effect");
+            assertEquals(KEYS, remaining.keys().size() + deleted.keys().size(), "an effect lacks its reply");
+        }
+    }
+
+    /// The proxy makes the node reply as one of an earlier release does, from the second page of a group on.
+    @Test
+    @Full
+    void readsPaxosKeysWithoutRepliesFromAnEarlierRelease() throws Exception {
+        try (OperatedNodes node = Targets.start(folder);
+                TargetSession client = Targets.cluster(node.plainPort(1)).session();
+                RewritingProxy proxy = new RewritingProxy(
+                        node.plainPort(1),
+                        line -> line.matches("(?s)KV.BACKUP REGISTERS \\d+ .+") ? "KV.BACKUP NOSUCH" : line);
+                ClusterReader reader =
+                        readerOf(Targets.cluster(URI.create(proxy.url()).getPort()))) {
+            for (int key = 0; key < 20; key++) {
+                client.sendOrThrow(0, "KV.ONCE", key, "INCR", "paxos:" + key);
+            }
+            CollectingSink keys = new CollectingSink();
+            CollectingSink replies = new CollectingSink();
+
+            reader.read(keys, new DiscardingSink(), replies);
+
+            assertEquals(20, keys.keys().size());
+            assertEquals(Set.of(), replies.keys());
+            assertEquals(
+                    List.of("This backup lacks replies of KV.ONCE, because a member runs an earlier release."),
+                    reader.warnings());
         }
     }
 

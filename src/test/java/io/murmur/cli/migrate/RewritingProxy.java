@@ -13,17 +13,17 @@ import java.util.function.UnaryOperator;
 
 /// A proxy in front of a local Redis server that rewrites commands. A command is represented as its words joined by
 /// spaces.
-final class RewritingProxy implements AutoCloseable {
+public final class RewritingProxy implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final UnaryOperator<String> rewrite;
 
-    RewritingProxy(int port, UnaryOperator<String> rewrite) throws IOException {
+    public RewritingProxy(int port, UnaryOperator<String> rewrite) throws IOException {
         this.rewrite = rewrite;
         Thread.startVirtualThread(() -> accept(port));
     }
 
-    String url() {
+    public String url() {
         return "redis://127.0.0.1:" + listener.getLocalPort();
     }
 

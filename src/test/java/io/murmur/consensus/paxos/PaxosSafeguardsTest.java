@@ -63,6 +63,7 @@ final class PaxosSafeguardsTest {
                 rule(Safeguard.REMEMBER_PURGED, PaxosSafeguardsTest::lockIsTakenAfterPurge),
                 rule(Safeguard.RAISE_AT_ALL_REPLICAS, PaxosSafeguardsTest::proposerMissesRaise),
                 rule(Safeguard.PROPOSE_LATEST_ACCEPTED, PaxosSafeguardsTest::replicaThatIsBehindListsFences),
+                rule(Safeguard.PROPOSE_LATEST_ACCEPTED, PaxosSafeguardsTest::replicaThatIsBehindDumpsRegisters),
                 rule(Safeguard.REFUSE_SEEN_BEFORE, PaxosSafeguardsTest::pageArrivesAfterPurge),
                 rule(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE, PaxosSafeguardsTest::acceptorLosesValue),
                 rule(Safeguard.NEW_ERA_BEFORE_FILL, PaxosSafeguardsTest::acceptorLosesPromise),
@@ -315,7 +316,20 @@ final class PaxosSafeguardsTest {
         group.connect(B, C);
 
         Reply fences = Reply.array(Reply.array(text("k"), Reply.number(7)));
-        assertEquals(Reply.array(text("k"), Reply.number(1), fences, Reply.array()), group.ask(C, "KV.FENCES"));
+        assertEquals(Reply.array(text("k"), Reply.number(1), fences), group.ask(C, "KV.FENCES"));
+    }
+
+    private static void replicaThatIsBehindDumpsRegisters(PlayedGroup group) {
+        group.ask(A, "SET", "k", "1");
+        group.connect(A, B);
+        group.ask(A, "KV.ONCE", "id", "INCR", "k");
+        Reply page = group.ask(A, "KV.REGISTERS");
+        group.loseHeld();
+        group.connect(B, C);
+
+        assertEquals(
+                text("k"), assertInstanceOf(Reply.Array.class, page).elements().getFirst());
+        assertEquals(page, group.ask(C, "KV.REGISTERS"));
     }
 
     private static void pageArrivesAfterPurge(PlayedGroup group) {

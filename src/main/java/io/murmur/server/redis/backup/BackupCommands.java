@@ -10,6 +10,7 @@ import io.murmur.consensus.group.message.CutStep;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.paxos.FenceListing;
+import io.murmur.consensus.paxos.RegisterDump;
 import io.murmur.engine.StoredReply;
 import io.murmur.engine.keys.ListingCommands;
 import io.murmur.engine.keyspace.HiddenKeys;
@@ -73,7 +74,8 @@ public final class BackupCommands {
                 .serve("KV.BACKUP CUT", requireAllKeys(this::cut))
                 .serveExclusively("KV.BACKUP KEYS", requireAllKeys(this::keys))
                 .serve("KV.BACKUP ELEMENTS", requireAllKeys(this::elements))
-                .serve("KV.BACKUP FENCES", requireAllKeys(this::fences))
+                .serveExclusively("KV.BACKUP REGISTERS", requireAllKeys(call -> paxosPage(call, RegisterDump.COMMAND)))
+                .serve("KV.BACKUP FENCES", requireAllKeys(call -> paxosPage(call, FenceListing.COMMAND)))
                 .serve("KV.BACKUP TOKEN", requireAllKeys(this::token))
                 .serve("KV.BACKUP RAISE", requireAllKeys(this::raise))
                 .serve("KV.BACKUP REPLIES", requireAllKeys(this::replies))
@@ -286,14 +288,15 @@ public final class BackupCommands {
         return new LeaderlessKeys(call, dependencies, namespace, partition, Math.max(1, readQuorum));
     }
 
-    /// Handles `FENCES group [key]`, which lists the fences of a Paxos group. See [FenceListing#COMMAND].
-    private void fences(Call call) {
+    /// Handles `FENCES group [key]` and `REGISTERS group [key]`, which read a page of a Paxos group. See
+    /// [FenceListing#COMMAND] and [RegisterDump#COMMAND].
+    private void paxosPage(Call call, String command) {
         Request request = call.request();
         if (!isPaxos(call)) {
             throw new CommandError("a raft namespace must be read with KV.BACKUP CUT");
         }
-        byte[] name = Value.of(FenceListing.COMMAND).bytes();
-        sendTokenCommand(call, request.size() > 3 ? Request.ofBytes(name, request.bytesAt(3)) : Request.ofBytes(name));
+        byte[] name = Value.of(command).bytes();
+        sendToGroup(call, request.size() > 3 ? Request.ofBytes(name, request.bytesAt(3)) : Request.ofBytes(name));
     }
 
     /// Handles `TOKEN group`, which returns the last fencing token of a Raft group.
@@ -302,7 +305,7 @@ public final class BackupCommands {
             throw new CommandError("the tokens of a paxos namespace are read with its fences");
         }
         // Raising the token to 0 changes nothing, and replies with the current token.
-        sendTokenCommand(call, Request.of(LockCommands.RAISE_TOKEN, "0"));
+        sendToGroup(call, Request.of(LockCommands.RAISE_TOKEN, "0"));
     }
 
     /// Handles `RAISE group token`, which raises the last fencing token of a group to at least `token`.
@@ -311,7 +314,7 @@ public final class BackupCommands {
         if (token < 1 || token > LockCommands.TOKEN_MAX) {
             throw new CommandError("a fencing token is an integer from 1 to " + LockCommands.TOKEN_MAX);
         }
-        sendTokenCommand(call, Request.of(LockCommands.RAISE_TOKEN, Long.toString(token)));
+        sendToGroup(call, Request.of(LockCommands.RAISE_TOKEN, Long.toString(token)));
     }
 
     /// Handles `REPLIES group key replies`, which restores replies of `KV.ONCE`. A Paxos group keeps them with the key.
@@ -336,9 +339,9 @@ public final class BackupCommands {
         return queries().plan().namespaceOf(group(call.request().text(2))).isPaxos();
     }
 
-    /// Sends a command about fencing tokens to the group that the request names. A member that runs an older release
-    /// replies with `NOTSUPPORTED`.
-    private void sendTokenCommand(Call call, Request command) {
+    /// Sends a command to the group that the request names. A member that runs an older release replies with
+    /// `NOTSUPPORTED`.
+    private void sendToGroup(Call call, Request command) {
         call.await(queries().send(group(call.request().text(2)), 0, new GroupOperation.Command(command)), call::answer);
     }
 
