@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
 /// is restored only if one Raft group has all the slots of its former group, because a copy for each group could
 /// exceed the data many times.
 ///
-/// Replies are omitted with a warning if a node runs an earlier release, if the user lacks the permission, or if their
-/// namespace has another protocol or more groups. Any other obstacle fails the restore. Not thread-safe.
+/// Replies are omitted with a warning if a node runs an earlier release, if the user lacks the permission, if they
+/// are too large, or if their namespace has another protocol or more groups. Any other obstacle fails the restore. Not
+/// thread-safe.
 final class ReplyRestore {
 
     private static final int COMMAND_BYTES = 16 << 10;
@@ -157,7 +158,7 @@ final class ReplyRestore {
         for (StoredReply reply : entry.replies()) {
             int bytes = StoredReply.encode(List.of(reply)).length;
             if (bytes > cluster.valueBytesMax()) {
-                refuse("a reply of " + bytes + " bytes exceeds murmur.redis.value-bytes-max", 1);
+                omit("the reply exceeds murmur.redis.value-bytes-max", 1);
             } else {
                 deliveryFor(group, key, bytes).replies().add(reply);
                 lastCommandBytes += bytes;
