@@ -767,7 +767,7 @@ public enum Safeguard {
     END_ONLY_COMPLETE_COLLECTION,
     /// A span whose rows have no values left is removed if it would outlast other values. Protects: G12.
     END_EMPTY_SPANS,
-    /// A `passive` write is refused if repair could not send its object. Protects: replicas converge.
+    /// A write is refused if repair could not copy its object. Protects: replicas converge.
     REFUSE_UNREPAIRABLE_WRITE,
     /// A change of a head is repeated on the rows, if other replicas know that there are some. Protects: G2.
     REPEAT_CHANGE_ON_ROWS,

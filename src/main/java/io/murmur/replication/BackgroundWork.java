@@ -35,7 +35,7 @@ import io.murmur.leaderless.antientropy.link.LinkMachine;
 import io.murmur.leaderless.antientropy.link.LinkSettings;
 import io.murmur.leaderless.antientropy.pieces.PieceLimits;
 import io.murmur.leaderless.antientropy.pieces.PieceMachine;
-import io.murmur.leaderless.antientropy.pieces.ReplyShortener;
+import io.murmur.leaderless.antientropy.pieces.PieceSource;
 import io.murmur.leaderless.antientropy.pull.PullMachine;
 import io.murmur.leaderless.antientropy.pull.PullSettings;
 import io.murmur.leaderless.audit.AuditPlan;
@@ -168,7 +168,7 @@ public final class BackgroundWork {
                 new Pieces(new PieceMachine(pieceLimits, cached, dialogues.openPermanent()), oversizedKeys, jobContext),
                 new Answers(
                         new Responder(exchangeSettings.safeguards()),
-                        new ReplyShortener(pieceLimits, replicas.features()),
+                        new PieceSource(pieceLimits, replicas.features(), cached),
                         new Answers.Sources(dataPath.surveys(), uncached, cached, oversizedKeys),
                         restoring,
                         jobContext));

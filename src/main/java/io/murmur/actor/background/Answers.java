@@ -1,15 +1,15 @@
 package io.murmur.actor.background;
 
-import io.murmur.cluster.features.Feature;
 import io.murmur.leaderless.antientropy.answer.Holdings;
 import io.murmur.leaderless.antientropy.answer.Responder;
 import io.murmur.leaderless.antientropy.answer.Survey;
 import io.murmur.leaderless.antientropy.answer.SurveyAnswer;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
-import io.murmur.leaderless.antientropy.pieces.ReplyShortener;
+import io.murmur.leaderless.antientropy.pieces.PieceSource;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public final class Answers {
     public record Sources(LaneSurveys lanes, Holdings holdings, Holdings missed, OversizedKeys oversized) {}
 
     private final Responder responder;
-    private final ReplyShortener shortener;
+    private final PieceSource pieces;
     private final Sources sources;
     private final Restoring restoring;
     private final JobContext context;
@@ -36,9 +36,8 @@ public final class Answers {
     /// Creates the job.
     ///
     /// @param restoring is notified of corrupt rows that are found while a reply is built
-    public Answers(
-            Responder responder, ReplyShortener shortener, Sources sources, Restoring restoring, JobContext context) {
-        this.shortener = shortener;
+    public Answers(Responder responder, PieceSource pieces, Sources sources, Restoring restoring, JobContext context) {
+        this.pieces = pieces;
         this.responder = responder;
         this.sources = sources;
         this.restoring = restoring;
@@ -66,24 +65,28 @@ public final class Answers {
     /// @param surveyResult the result of the survey, or null if the request needed none
     /// @return the reply
     SyncReply answer(NodeId to, SyncRequest request, @Nullable SurveyAnswer surveyResult) {
-        Holdings holdings = request instanceof SyncRequest.SendMissing
-                        || request instanceof SyncRequest.SendDeltas
-                        || request instanceof SyncRequest.SendPiece
+        Holdings holdings = request instanceof SyncRequest.SendMissing || request instanceof SyncRequest.SendDeltas
                 ? sources.missed()
                 : sources.holdings();
-        SyncReply answer = responder.answer(request, surveyResult, holdings);
+        Now now = context.clock().now();
+        SyncReply answer = request instanceof SyncRequest.SendPiece piece
+                ? pieces.piece(to, piece, now)
+                : responder.answer(request, surveyResult, holdings);
         if (answer instanceof SyncReply.Inspected page) {
             page.flaws().stream()
                     .flatMap(flaw -> Stream.ofNullable(flaw.key()))
                     .forEach(key -> restoring.onRowDamaged(page.partition(), key));
         }
         boolean isMember = context.cluster().get().members().contains(to);
-        if (answer instanceof SyncReply.Inspected page
-                && isMember
-                && shortener.features().has(Feature.OBJECT_PIECES)) {
+        if (answer instanceof SyncReply.Inspected page && isMember && pieces.isEnabled()) {
             answer = sources.oversized().addTo(page);
         }
-        context.outbox().send(to, isMember && !to.equals(context.self()) ? shortener.shorten(request, answer) : answer);
+        context.outbox()
+                .send(to, isMember && !to.equals(context.self()) ? pieces.shorten(request, answer, now) : answer);
         return answer;
+    }
+
+    void tick() {
+        pieces.tick(context.clock().now());
     }
 }

@@ -257,6 +257,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
 
     private void tick() {
         jobs.pieces().tick().forEach(whole -> dispatchReply(whole.peer(), whole.reply()));
+        jobs.answers().tick();
         jobs.exchanges().tick();
         jobs.pulls().tick();
         jobs.links().tick();

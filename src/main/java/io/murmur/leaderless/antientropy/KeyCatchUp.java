@@ -2,6 +2,7 @@ package io.murmur.leaderless.antientropy;
 
 import io.murmur.leaderless.antientropy.answer.Items;
 import io.murmur.leaderless.antientropy.message.KeyedObject;
+import io.murmur.leaderless.antientropy.message.LargeObject;
 import io.murmur.leaderless.antientropy.message.Scope;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
@@ -181,6 +182,10 @@ final class KeyCatchUp implements ExchangePhase {
                 context.requests().fail("the peer sent an object of another partition");
                 return;
             }
+            if (!object.object().isKnown()) {
+                skipOmittedObject();
+                continue;
+            }
             bytes += object.object().encodedBytes();
             wantedItems.remove(MerkleTree.itemOf(object.key().hash(), ObjectDigest.contentOf(object.object())));
             Spooler spooler = context.spooler();
@@ -202,6 +207,15 @@ final class KeyCatchUp implements ExchangePhase {
         }
         phase = Phase.STORING;
         advance(now, out);
+    }
+
+    /// Gives up an object that did not fit into the page and was not fetched in pieces. If it stayed wanted, it would
+    /// end every further page, and hide the keys after it.
+    private void skipOmittedObject() {
+        LargeObject omitted = context.requests().omitted();
+        if (omitted != null) {
+            wantedItems.remove(MerkleTree.itemOf(omitted.key().hash(), omitted.digest()));
+        }
     }
 
     private void dropRestOfPage(int previousWantedCount) {

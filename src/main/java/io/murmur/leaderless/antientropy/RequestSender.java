@@ -1,5 +1,6 @@
 package io.murmur.leaderless.antientropy;
 
+import io.murmur.leaderless.antientropy.message.LargeObject;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.machine.NodeId;
@@ -32,6 +33,7 @@ public final class RequestSender {
     private @Nullable SyncRequest pending;
     private @Nullable String failure;
     private boolean isReplyArriving;
+    private @Nullable LargeObject omitted;
     private final @Nullable NodeId linkedPeer;
     /// The probe for the latest attempt, or null if a timeout causes a retry.
     private @Nullable SyncRequest probe;
@@ -66,6 +68,7 @@ public final class RequestSender {
     public void send(NodeId node, SyncRequest request, Now now, Outputs<?> out) {
         poll = new Poll(List.of(node), 1, retryPolicy);
         pending = request;
+        omitted = null;
         isReplyArriving = false;
         attempt(request, now, out);
     }
@@ -90,8 +93,12 @@ public final class RequestSender {
         boolean matches = pending != null && poll.includes(from) && pending.correlation() == reply.correlation();
         isProbeAnswered |= probe != null && probe.correlation() == reply.correlation();
         // A shortened reply is delivered again when it is complete.
-        if (reply instanceof SyncReply.Arriving
-                || (reply instanceof SyncReply.InPieces first && first.rest() != null)) {
+        if (reply instanceof SyncReply.InPieces first && first.rest() != null) {
+            isReplyArriving |= matches;
+            omitted = matches ? first.object() : omitted;
+            return false;
+        }
+        if (reply instanceof SyncReply.Arriving) {
             isReplyArriving |= matches;
             return false;
         }
@@ -99,6 +106,12 @@ public final class RequestSender {
             pending = null;
         }
         return matches;
+    }
+
+    /// Returns the object that the peer has left out of its reply to the latest request, or null.
+    @Nullable
+    LargeObject omitted() {
+        return omitted;
     }
 
     public void tick(Now now, Outputs<?> out) {

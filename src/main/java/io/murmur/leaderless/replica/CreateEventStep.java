@@ -95,7 +95,7 @@ final class CreateEventStep {
             draft.replyNow(loaded.from(), new ReplicaReply.NeedsQuorum(correlation));
             return;
         }
-        if (!mutation.isRemoval() && context.isTooLargeForRepair(namespace, after)) {
+        if (!mutation.isRemoval() && context.isTooLargeForRepair(namespace, current, after)) {
             draft.refuse(loaded, Refusal.TOO_MANY_ELEMENTS);
             return;
         }

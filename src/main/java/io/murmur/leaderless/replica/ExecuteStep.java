@@ -80,8 +80,8 @@ final class ExecuteStep {
                     && rules.safeguards().has(Safeguard.REFUSE_HISTORY_WITHOUT_COPIES);
         }
 
-        boolean isTooLargeForRepair(Namespace namespace, StoredObject after) {
-            return repair.refuses(namespace, after, rules.safeguards());
+        boolean isTooLargeForRepair(Namespace namespace, StoredObject before, StoredObject after) {
+            return repair.refuses(namespace, before, after, rules.safeguards());
         }
 
         boolean derivesExpiry() {

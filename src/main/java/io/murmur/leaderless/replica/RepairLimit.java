@@ -6,11 +6,13 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 
-/// The size up to which a write may fill an object of a `passive` namespace. Such a write is acknowledged from one
-/// disk, and only repair copies it. Each replica may fill the whole limit, so merges need a limit too.
+/// The sizes up to which writes and merges may grow an object. A `passive` write is acknowledged from one disk, and
+/// only repair copies it. Each replica may fill the whole limit, so merges need a limit too. An `active` write must
+/// stay within that limit, because the replica that executes it keeps it even if all others refuse to merge it.
 ///
 /// Removals ignore both limits, so a key that is already too large can shrink.
 ///
+/// @param bytesMax the size up to which a `passive` write may fill an object
 /// @param mergedBytesMax the size up to which a merge may grow an object of any namespace
 public record RepairLimit(long bytesMax, long mergedBytesMax) {
 
@@ -34,9 +36,15 @@ public record RepairLimit(long bytesMax, long mergedBytesMax) {
     }
 
     /// Returns whether a write that adds data must be refused, because the resulting object `after` is too large.
-    boolean refuses(Namespace namespace, StoredObject after, Safeguards safeguards) {
-        return namespace.protocol() == ReplicationProtocol.PASSIVE
-                && after.valueBytes() + SIBLING_BYTES * after.siblings().size() > bytesMax
+    boolean refuses(Namespace namespace, StoredObject before, StoredObject after, Safeguards safeguards) {
+        return after.valueBytes() + SIBLING_BYTES * after.siblings().size() > bytesMax
+                && (namespace.protocol() == ReplicationProtocol.PASSIVE || outgrowsMerges(before, after))
                 && safeguards.has(Safeguard.REFUSE_UNREPAIRABLE_WRITE);
+    }
+
+    /// Repair compares the length of the encoding. The lower bound avoids encoding an object that is far too large.
+    private boolean outgrowsMerges(StoredObject before, StoredObject after) {
+        return after.valueBytes() > before.valueBytes()
+                && (after.encodedBytesMin() > mergedBytesMax || after.encodedBytes() > mergedBytesMax);
     }
 }

@@ -266,7 +266,7 @@ final class WriteDraft implements RowEdit.Draft {
     }
 
     private boolean isTooLargeForRepair(Key key) {
-        return context.isTooLargeForRepair(namespace, current(key)) && filled.contains(key.owner());
+        return filled.contains(key.owner()) && context.isTooLargeForRepair(namespace, before(key), current(key));
     }
 
     private int sizeOf(StoredObject object) {

@@ -19,7 +19,7 @@ import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.antientropy.pieces.PieceLimits;
 import io.murmur.leaderless.antientropy.pieces.PieceMachine;
 import io.murmur.leaderless.antientropy.pieces.PieceNotice;
-import io.murmur.leaderless.antientropy.pieces.ReplyShortener;
+import io.murmur.leaderless.antientropy.pieces.PieceSource;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.replica.LaneCommand;
 import io.murmur.leaderless.replica.LaneDecider;
@@ -94,7 +94,7 @@ public final class ModelNode implements Holdings {
     private final Set<Key> unreadable = new TreeSet<>();
     private final List<ExchangeNotice> notices = new ArrayList<>();
     private final Set<Key> oversizedKeys = new TreeSet<>();
-    private @Nullable ReplyShortener shortener;
+    private @Nullable PieceSource source;
     private @Nullable PieceMachine pieces;
     private int sourcesNeeded;
     private Set<Integer> freeing = Set.of();
@@ -145,7 +145,7 @@ public final class ModelNode implements Holdings {
     }
 
     void repairInPieces(PieceLimits limits, CommonFeatures features) {
-        shortener = new ReplyShortener(limits, features);
+        source = new PieceSource(limits, features, this);
         pieces = new PieceMachine(limits, this, new DialogueTable(~id.bits()).openPermanent());
     }
 
@@ -181,18 +181,23 @@ public final class ModelNode implements Holdings {
                         (machine, out) -> machine.onReply(from, reply, now, out),
                         new ExchangeInput.Answered(from, reply),
                         now);
+            case SyncRequest.SendPiece piece
+            when source != null -> List.of(new Output.Send<>(from, source.piece(from, piece, now)));
             case SyncRequest request ->
                 List.of(new Output.Send<>(
                         from,
-                        shortener == null || from.equals(id)
+                        source == null || from.equals(id)
                                 ? answer(request)
-                                : shortener.shorten(request, answer(request))));
+                                : source.shorten(request, answer(request), now)));
             case ReplicaRequest.Change change -> store(change, now);
             default -> throw new IllegalStateException("nobody handles " + message);
         };
     }
 
     List<Output<ExchangeNotice>> tick(Now now) {
+        if (source != null) {
+            source.tick(now);
+        }
         return step(
                 (machine, out) -> machine.tick(now, out),
                 new ExchangeInput.Ticked(sourcesNeeded, 0, changes, freeing),

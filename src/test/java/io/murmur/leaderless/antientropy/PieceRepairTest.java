@@ -20,6 +20,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Tests the repair of objects that do not fit into a message, on a network that drops larger messages.
@@ -104,7 +107,86 @@ class PieceRepairTest {
             return isTooLarge(message);
         });
         assertTrue(network.runUntil(() -> held(b, LARGE).isKnown(), MILLIS));
+        assertEquals(OVERSIZED, held(b, LARGE).siblings().getFirst().value());
+        assertTrue(agreeOn(LARGE));
         assertEquals(newer, held(b, LARGE).siblings().getFirst().value());
+    }
+
+    @Test
+    void refillsWhileALargeObjectKeepsChanging() {
+        start(10 * REPLY_BYTES, CommonFeatures.ALL);
+        b.needs(1);
+        changeBeforeEachPiece();
+        assertTrue(network.runUntil(() -> sweeps().findAny().isPresent(), MILLIS));
+        assertEquals(List.of(0), sweeps().findFirst().orElseThrow().partitions());
+        assertEquals(OVERSIZED, held(b, LARGE).siblings().getFirst().value());
+    }
+
+    @Test
+    void sweepsALargeObjectThatHasBecomeEqualSinceItWasListed() {
+        start(10 * REPLY_BYTES, CommonFeatures.ALL);
+        b.needs(1);
+        // Both nodes get the same writes, but `b` gets the last one only during its sweep.
+        a.write(AT_A, 1, LARGE, OVERSIZED);
+        b.write(AT_A, 1, LARGE, OVERSIZED);
+        a.write(AT_A, 2, SMALL, Value.of("v"));
+        b.write(AT_A, 2, SMALL, Value.of("v"));
+        b.lose(SMALL);
+        var hasChanged = new AtomicBoolean();
+        var hasArrived = new AtomicBoolean();
+        network.loses(message -> {
+            if (b.notices().stream().anyMatch(ExchangeNotice.CaughtUp.class::isInstance)
+                    && !hasChanged.getAndSet(true)) {
+                a.write(AT_A, 3, LARGE, OVERSIZED);
+            } else if (message instanceof SyncRequest.ShowKeys && !hasArrived.getAndSet(true)) {
+                b.write(AT_A, 3, LARGE, OVERSIZED);
+            }
+            return message instanceof SyncRequest.SendPiece;
+        });
+        assertTrue(network.runUntil(() -> sweeps().findAny().isPresent(), MILLIS));
+        assertTrue(hasArrived.get());
+        assertEquals(List.of(0), sweeps().findFirst().orElseThrow().partitions());
+    }
+
+    private Stream<ExchangeNotice.PurgedRemoved> sweeps() {
+        return b.notices().stream()
+                .filter(ExchangeNotice.PurgedRemoved.class::isInstance)
+                .map(ExchangeNotice.PurgedRemoved.class::cast);
+    }
+
+    @Test
+    void aKeyThatIsTooLargeToMergeDoesNotBlockOneThatKeepsChanging() {
+        start(2 * REPLY_BYTES, CommonFeatures.ALL);
+        a.write(new ActorId(A, 9), 1, Key.of("huge"), Value.of("x".repeat(3 * REPLY_BYTES)));
+        changeBeforeEachPiece();
+        assertTrue(network.runUntil(() -> held(b, LARGE).isKnown(), MILLIS));
+        assertEquals(Set.of(Key.of("huge")), b.oversizedKeys());
+    }
+
+    private void changeBeforeEachPiece() {
+        var counter = new AtomicLong();
+        a.write(AT_A, counter.incrementAndGet(), LARGE, OVERSIZED);
+        network.loses(message -> {
+            if (message instanceof SyncRequest.SendPiece) {
+                a.write(AT_A, counter.incrementAndGet(), LARGE, OVERSIZED);
+            }
+            return isTooLarge(message);
+        });
+    }
+
+    @Test
+    void repairsByTreesTheKeysAfterOneThatIsTooLargeToMerge() {
+        start(REPLY_BYTES, CommonFeatures.ALL);
+        List<Key> keys = IntStream.range(0, 40).mapToObj(i -> Key.of("key" + i)).toList();
+        for (int i = 0; i < keys.size(); i++) {
+            Value value = i % 10 == 0 ? OVERSIZED : Value.of("v");
+            a.write(AT_A, i + 1, keys.get(i), value);
+            b.write(AT_A, i + 1, keys.get(i), value);
+            b.lose(keys.get(i));
+        }
+        network.runUntil(() -> b.size() == 36 && b.oversizedKeys().size() == 4, MILLIS);
+        assertEquals(36, b.size());
+        assertEquals(4, b.oversizedKeys().size());
     }
 
     @Test

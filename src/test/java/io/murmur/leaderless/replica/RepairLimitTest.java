@@ -24,7 +24,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Tests that no write leaves a `passive` object that repair cannot send.
+/// Tests that no write leaves an object that repair cannot send.
 class RepairLimitTest {
 
     private static final String KEY = "passive:key";
@@ -46,8 +46,32 @@ class RepairLimitTest {
     }
 
     @Test
-    void doesNotLimitActiveNamespaces() {
-        assertTrue(lane.write("key", HALF + HALF, null).isAlive());
+    void acceptsAnActiveWriteThatTheOtherReplicasCanMerge() {
+        assertTrue(lane.write("key", "x".repeat(4 * TestLane.REPAIR_BYTES_MAX - 100), null)
+                .isAlive());
+    }
+
+    @Test
+    void refusesAnActiveWriteThatTheOtherReplicasCannotMerge() {
+        lane.write("key", HALF.repeat(5), null);
+        assertRefused(lane.set("key", HALF.repeat(4), VersionVector.EMPTY));
+        assertRefused(new ReplicaRequest.ExecuteWrite(
+                lane.routing(),
+                Key.of("new"),
+                Mutation.set(Value.of(HALF.repeat(8))),
+                null,
+                lane.operation(),
+                null,
+                true));
+    }
+
+    @Test
+    void refusesThePushThatOverfillsAnActiveList() {
+        Mutation push = new PushItems(false, List.of(Value.of(HALF.repeat(3))));
+        lane.handle(program("key", push));
+        lane.handle(program("key", push));
+        assertEquals(6, lane.row("key").valueBytes() / HALF.length());
+        assertRefused(program("key", push));
     }
 
     @Test
@@ -81,7 +105,7 @@ class RepairLimitTest {
     void aKeyThatMergesHaveOverfilledCanShrink() {
         for (long node = 0xB; node <= 0xD; node++) {
             TestLane other = new TestLane(node);
-            other.executeWith(runnerOf(push()));
+            other.executeWith(runnerOf(KEY, push()));
             other.handle(new ReplicaRequest.Execute(
                     other.routing(), List.of(Key.of(KEY)), Value.EMPTY, other.operation(), true));
             StoredObject pushed = other.row(KEY);
@@ -102,11 +126,15 @@ class RepairLimitTest {
     }
 
     private ReplicaRequest.Execute program(Mutation effect) {
-        lane.executeWith(runnerOf(effect));
-        return new ReplicaRequest.Execute(lane.routing(), List.of(Key.of(KEY)), Value.EMPTY, lane.operation(), true);
+        return program(KEY, effect);
     }
 
-    private static CommandRunner runnerOf(Mutation effect) {
+    private ReplicaRequest.Execute program(String key, Mutation effect) {
+        lane.executeWith(runnerOf(key, effect));
+        return new ReplicaRequest.Execute(lane.routing(), List.of(Key.of(key)), Value.EMPTY, lane.operation(), true);
+    }
+
+    private static CommandRunner runnerOf(String key, Mutation effect) {
         return new CommandRunner() {
             @Override
             public void beginBatch() {}
@@ -118,7 +146,7 @@ class RepairLimitTest {
 
             @Override
             public Value run(Value program, Keys keys, Now now) {
-                keys.apply(Key.of(KEY), effect);
+                keys.apply(Key.of(key), effect);
                 return program;
             }
         };

@@ -2,7 +2,6 @@ package io.murmur.leaderless.antientropy.answer;
 
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.antientropy.message.KeyedObject;
-import io.murmur.leaderless.antientropy.message.LargeObject;
 import io.murmur.leaderless.antientropy.message.ListedKey;
 import io.murmur.leaderless.antientropy.message.Scope;
 import io.murmur.leaderless.antientropy.message.SyncReply;
@@ -16,13 +15,11 @@ import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.rows.RowSender;
 import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.value.Expiry;
-import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
-import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -132,7 +129,8 @@ public final class Responder {
                 yield reply instanceof SyncReply.MissingSent page ? Deltas.of(page, missing.known()) : reply;
             }
             case SyncRequest.SendObjects sendObjects -> objects(sendObjects, holdings);
-            case SyncRequest.SendPiece piece -> piece(piece, holdings);
+            // Pieces need state between requests, so the caller passes these requests to its `PieceSource`.
+            case SyncRequest.SendPiece _ -> new SyncReply.Declined(correlation, Refusal.OVERLOADED);
             case SyncRequest.ListKeys(_, var segments) -> listKeys(correlation, segments, holdings);
             case SyncRequest.ListElements elements -> listElements(elements, holdings);
             case SyncRequest.ListDead dead -> listDeadKeys(dead, holdings);
@@ -243,16 +241,6 @@ public final class Responder {
         }
         // If the size limit was not reached, the reply contains all requested objects that still exist.
         return new SyncReply.ObjectsSent(request.correlation(), objects, bytes < request.bytesMax());
-    }
-
-    private static SyncReply piece(SyncRequest.SendPiece request, Holdings holdings) {
-        LargeObject large = request.object();
-        StoredObject object = holdings.object(large.partition(), large.key());
-        byte[] encoded =
-                object != null && ObjectDigest.contentOf(object) == large.digest() ? object.encoded() : new byte[0];
-        int from = Math.min(request.offset(), encoded.length);
-        byte[] piece = Arrays.copyOfRange(encoded, from, from + Math.min(request.bytesMax(), encoded.length - from));
-        return new SyncReply.InPieces(request.correlation(), large, Value.ofOwned(piece), null);
     }
 
     private static boolean containsItemOf(long[] items, Holdings.IndexedKey stored) {

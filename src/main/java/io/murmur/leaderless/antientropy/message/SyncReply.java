@@ -94,7 +94,7 @@ public sealed interface SyncReply extends SyncMessage {
     /// A part of a reply whose last object does not fit into a message. The first part has the `rest`, and the others
     /// each answer a [SyncRequest.SendPiece].
     ///
-    /// @param piece the requested part of the object's encoding. It is empty if the object has changed
+    /// @param piece the requested part of the object's encoding. It is empty if that version is gone
     /// @param rest the reply with an absent object in place of the large one, or null
     record InPieces(
             long correlation,

@@ -11,7 +11,7 @@ import io.murmur.leaderless.value.StoredObject;
 /// @param mergedBytesMax the size up to which a merge may grow an object
 public record PieceLimits(long replyBytesMax, long mergedBytesMax) {
 
-    /// The sender reads the whole object for each piece, so pieces are large.
+    /// Pieces are large, because the sender reads the whole object for each piece of a version that it does not keep.
     private static final int PIECES_PER_REPLY = 4;
 
     /// Returns the limits for a node that sends and accepts messages up to the given size. A message is in memory

@@ -18,8 +18,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Completes the replies that lack a large object, one at a time. Their requesters are told to keep waiting meanwhile.
-/// If the object changes, its peer stops replying, or it is too large to merge, the requester gets the reply without
-/// it, and continues with the other keys. Not thread-safe.
+/// If the peer drops that version or stops replying, or if it is too large to merge, the requester gets the reply
+/// without it, and continues with the other keys. Not thread-safe.
 public final class PieceMachine {
 
     /// The timeout of the first request for a piece. The peer has to read the whole object.
@@ -93,8 +93,7 @@ public final class PieceMachine {
             Shortened next = waiting.element();
             LargeObject large = next.object();
             if (digestOf(large) == large.digest()) {
-                out.publish(new PieceNotice.Replied(
-                        next.peer(), ReplyObjects.withoutHeld(waiting.remove().rest())));
+                deliverHeld(waiting.remove(), out);
             } else if (limits.canMerge(large, ownObjectOf(large))) {
                 encoded = new byte[large.bytes()];
                 receivedBytes = 0;
@@ -103,6 +102,16 @@ public final class PieceMachine {
                 out.publish(new PieceNotice.TooLarge(next.peer(), large));
                 deliver(waiting.remove(), null, out);
             }
+        }
+    }
+
+    /// Delivers a reply whose object this node already holds. Shown keys are compared, so they need the object.
+    private void deliverHeld(Shortened reply, Outputs<PieceNotice> out) {
+        if (reply.rest() instanceof SyncReply.KeysShown) {
+            StoredObject own = ownObjectOf(reply.object());
+            deliver(reply, ObjectDigest.contentOf(own) == reply.object().digest() ? own : null, out);
+        } else {
+            out.publish(new PieceNotice.Replied(reply.peer(), ReplyObjects.withoutHeld(reply.rest())));
         }
     }
 

@@ -58,10 +58,10 @@ final class ReplyObjects {
         return rest instanceof SyncReply.KeysShown ? new SyncReply.Declined(rest.correlation(), Refusal.ROTTEN) : rest;
     }
 
-    /// Returns the reply for a requester that already holds the object which `rest` lacks.
+    /// Returns the page for a requester that already holds the object which `rest` lacks.
     static SyncReply withoutHeld(SyncReply rest) {
         return rest instanceof SyncReply.MissingSent(var correlation, var objects, var replicas)
                 ? new SyncReply.MissingSent(correlation, objects.subList(0, objects.size() - 1), replicas)
-                : withoutLast(rest);
+                : rest;
     }
 }

@@ -40,7 +40,7 @@ public final class FailureReplies {
     private static final Reply TOO_MANY_ELEMENTS = error(
             "TOOMANYELEMENTS",
             "the command would change more than 50000 elements or 24 MiB, a list would exceed"
-                    + " murmur.replica.elements-max (10000 by default), or a passive value would be too large to"
+                    + " murmur.replica.elements-max (10000 by default), or a value would be too large to"
                     + " replicate; nothing was done. Split the command, trim the list, or raise murmur.node.memory");
     private static final Reply PARTLY_WRITTEN = error(
             "UNKNOWN", "some of the keys may have been written and some may not; writing all of them again is safe");
