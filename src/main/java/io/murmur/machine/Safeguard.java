@@ -349,6 +349,10 @@ public enum Safeguard {
     /// A joining replica fetches all rows, even if its clock still covers events from an earlier time as a replica.
     FILL_FROM_SCRATCH,
 
+    /// A new incarnation clears a clock that covers handed-off rows, even if the node is a replica by now. Protects:
+    /// acknowledged writes survive.
+    CLEAR_CLOCK_AFTER_HANDOFF,
+
     /// A replica that has joined does not claim that operations from before its join have taken effect.
     FORGET_BEFORE_JOINING,
 

@@ -232,6 +232,7 @@ class ActiveReplicationSimulationTest {
                     REFUSE_OTHER_EPOCH,
                     FILL_FROM_ENOUGH,
                     FILL_FROM_SCRATCH,
+                    CLEAR_CLOCK_AFTER_HANDOFF,
                     FETCH_BEFORE_SWEEP_ADOPTS,
                     SWEEP_HEADS_LAST,
                     FORGET_BEFORE_JOINING,

@@ -56,6 +56,16 @@ class MovesSimulationTest {
         RaftSeeds.WITH_PLACEMENTS.check();
     }
 
+    /// The node is restored from a copy that was made between its handoff and its return.
+    @Test
+    void refillsOldCopyOfFormerReplica() {
+        PinnedSeed.assertNeeds(
+                Safeguard.CLEAR_CLOCK_AFTER_HANDOFF,
+                7_000_351,
+                (seed, safeguards) ->
+                        Simulation.runWithPurgeBatches(seed, safeguards, true).violations());
+    }
+
     @ParameterizedTest
     @EnumSource
     @Full

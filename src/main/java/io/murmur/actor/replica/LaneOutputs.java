@@ -142,6 +142,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                         ReplicaEvent.EventsLost _,
                         ReplicaEvent.OperationsInherited _,
                         ReplicaEvent.FloorRaised _,
+                        ReplicaEvent.HandoffMarked _,
                         ReplicaEvent.ClockCleared _,
                         ReplicaEvent.WriterRenewed _,
                         ReplicaEvent.Voted _ -> 0;

@@ -182,6 +182,8 @@ public enum Feature {
     OPERATION_COPIES(20),
     /// Fallback nodes learn the history of the keys on whose purge they vote.
     PURGE_FLOOR(20),
+    /// A lane records that it has dropped rows after a handoff.
+    HANDOFF_MARKS(20),
 
     /// Repair fetches an object in pieces if it does not fit into a message.
     OBJECT_PIECES(20),

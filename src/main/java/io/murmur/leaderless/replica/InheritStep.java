@@ -72,7 +72,7 @@ final class InheritStep {
 
     /// Records that this replica has copied the data of the other replicas. The ids in its window may stem from a time
     /// when it held other data, so they no longer prove that an operation has taken effect.
-    void join(Loaded loaded, Now now) {
+    void join(ReplicaDraft replica, Loaded loaded, Now now) {
         int partition = loaded.request().routing().partition();
         long forgottenUpTo =
                 safeguards.has(Safeguard.COPY_OPERATIONS) ? 0 : OperationId.firstSequenceAt(now.ownMillis() + 1);
@@ -80,6 +80,9 @@ final class InheritStep {
                 safeguards.has(Safeguard.FORGET_BEFORE_JOINING)
                         ? new ReplicaEvent.EventsLost(partition, forgottenUpTo)
                         : new ReplicaEvent.Voted(partition));
+        if (replica.state().hasHandedOff()) {
+            record(new ReplicaEvent.HandoffMarked(partition, false));
+        }
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 

@@ -111,10 +111,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 ? OperationId.firstSequenceAt(now.ownMillis())
                 : 0;
         for (ReplicaState replica : state.replicas()) {
-            // The clock of a partition that this node does not own is cleared when a new incarnation begins.
-            if (!replica.hasBegun()
-                    && !replica.clock().isEmpty()
-                    && start.unownedPartitions().contains(replica.partition())) {
+            if (!replica.hasBegun() && !replica.clock().isEmpty() && mayLackRows(replica, start)) {
                 draft.record(new Recorded(new ReplicaEvent.ClockCleared(replica.partition()), null, true));
             }
             if (!replica.hasBegun() && safeguards.has(Safeguard.FORGET_OWN_EARLIER_EVENTS)) {
@@ -126,6 +123,16 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 voidSkippedCounters(draft, replica);
             }
         }
+    }
+
+    /// Returns whether the clock may cover rows that were handed off. A new incarnation must not keep such a clock,
+    /// because the lost one may have become a replica again, and a refill fetches only what the clock lacks.
+    ///
+    /// The partition map alone cannot tell, because an old copy may learn a newer map before it is detected. It
+    /// serves for data directories that were written without the mark.
+    private boolean mayLackRows(ReplicaState replica, LaneCommand.Start start) {
+        return (replica.hasHandedOff() && safeguards.has(Safeguard.CLEAR_CLOCK_AFTER_HANDOFF))
+                || start.unownedPartitions().contains(replica.partition());
     }
 
     /// Declares the counters that a crash has skipped as void, so that they are never used again. These are the
@@ -256,7 +263,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 case ReplicaRequest.MergeChange request -> merge.mergeDelta(replica, loaded, request, isReplica, now);
                 case ReplicaRequest.Restore request -> merge.restore(replica, loaded, request, now);
                 case ReplicaRequest.FillVoid request -> fillVoid(draft, replica, loaded, request);
-                case ReplicaRequest.Joined _ -> inheritance.join(loaded, now);
+                case ReplicaRequest.Joined _ -> inheritance.join(replica, loaded, now);
                 case ReplicaRequest.Inherit request -> inheritance.inherit(loaded, request, now);
                 case ReplicaRequest.PurgeVote(_, var key, var digest)
                 when !isReplica ->
@@ -275,7 +282,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 case ReplicaRequest.PurgeBatch request ->
                     purge.purgeBatch(replica, loaded, request, handle.refusalToCreate(), now);
                 case ReplicaRequest.RemovePurged request -> purge.removePurged(loaded, request);
-                case ReplicaRequest.Release request -> purge.release(replica, loaded, request, now);
+                case ReplicaRequest.Release request ->
+                    purge.release(replica, loaded, request, handle.features().has(Feature.HANDOFF_MARKS), now);
             }
         }
     }

@@ -30,6 +30,9 @@ public final class LaneState {
     /// The format that also has the [PurgeFloor] of each replica. It is used only if one of them has a floor.
     private static final int FORMAT_WITH_FLOORS = 5;
 
+    /// The format that also says which replicas have handed off rows. It is used only if one of them has.
+    private static final int FORMAT_WITH_HANDOFFS = 6;
+
     private final ActorId self;
     /// The replicas, indexed by partition. The entries for the partitions of other lanes are null.
     private @Nullable ReplicaState[] replicas = {};
@@ -115,11 +118,16 @@ public final class LaneState {
         if (format >= FORMAT_WITH_FLOORS) {
             allReplicas.forEach(replica -> replica.purgeFloor().writeTo(out));
         }
+        if (format >= FORMAT_WITH_HANDOFFS) {
+            allReplicas.forEach(replica -> out.u8(replica.hasHandedOff() ? 1 : 0));
+        }
         return out.toByteArray();
     }
 
     private static int lowestFormatFor(Collection<ReplicaState> replicas) {
-        if (replicas.stream().anyMatch(replica -> !replica.purgeFloor().isEmpty())) {
+        if (replicas.stream().anyMatch(ReplicaState::hasHandedOff)) {
+            return FORMAT_WITH_HANDOFFS;
+        } else if (replicas.stream().anyMatch(replica -> !replica.purgeFloor().isEmpty())) {
             return FORMAT_WITH_FLOORS;
         } else if (replicas.stream().anyMatch(replica -> replica.generation() > 0)) {
             return FORMAT_WITH_WRITERS;
@@ -133,7 +141,7 @@ public final class LaneState {
     public void restore(byte[] snapshot, ReplicaLimits limits) {
         BytesReader in = new BytesReader(snapshot);
         int format = in.u8();
-        if (format < FORMAT_WITHOUT_TREES || format > FORMAT_WITH_FLOORS) {
+        if (format < FORMAT_WITHOUT_TREES || format > FORMAT_WITH_HANDOFFS) {
             throw new MalformedBytes("lane snapshots of format " + format + " are not known to this version");
         }
         // The snapshot may have been written under an earlier incarnation of this node.
@@ -151,6 +159,9 @@ public final class LaneState {
         }
         if (format >= FORMAT_WITH_FLOORS) {
             restored.forEach(replica -> replica.purgeFloor().addAll(PartitionClock.readFrom(in)));
+        }
+        if (format >= FORMAT_WITH_HANDOFFS) {
+            restored.forEach(replica -> replica.readHandoffMarkFrom(in));
         }
         restored.forEach(this::put);
         in.expectEnd();

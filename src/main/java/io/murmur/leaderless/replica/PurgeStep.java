@@ -350,9 +350,16 @@ final class PurgeStep {
     }
 
     /// Drops a key that this node has handed off to the replicas, unless its object has changed in the meantime.
-    void release(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Release request, Now now) {
+    ///
+    /// @param usesMarks whether the journal may record that the clock now covers rows that are gone
+    void release(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Release request, boolean usesMarks, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
         if (hasDigest(current, request.digest()) && !collections.needsHead(replica, request.key(), current)) {
+            if (usesMarks && !replica.state().hasHandedOff()) {
+                var mark = new ReplicaEvent.HandoffMarked(replica.state().partition(), true);
+                draft.record(
+                        new Recorded(mark, null, namespaces.of(request.key()).synced()));
+            }
             remove(replica, new DeletedKey(request.key(), request.digest()), current, now);
         }
         draft.replyStored(loaded, StoredObject.ABSENT);

@@ -35,6 +35,7 @@ public final class ReplicaState {
     private long renewalPosition;
 
     private boolean isPartlyDropped;
+    private boolean hasHandedOff;
     private MerkleTree tree = new MerkleTree();
     private boolean treeIsComplete = true;
     private long clockDigest;
@@ -76,7 +77,11 @@ public final class ReplicaState {
             }
             case ReplicaEvent.TreeCorrected(_, var segment, var correction) -> tree.correct(segment, correction);
             case ReplicaEvent.Voted _ -> {}
-            case ReplicaEvent.ClockCleared _ -> clock.clear();
+            case ReplicaEvent.HandoffMarked marked -> hasHandedOff = marked.hasHandedOff();
+            case ReplicaEvent.ClockCleared _ -> {
+                clock.clear();
+                hasHandedOff = false;
+            }
             case ReplicaEvent.EventsLost(_, var forgottenUpTo) -> operations.forgetAll(forgottenUpTo);
             case ReplicaEvent.OperationsInherited(_, var bounds) -> operations.inherit(bounds);
             case ReplicaEvent.FloorRaised(_, var events) -> purgeFloor.addAll(events);
@@ -188,6 +193,11 @@ public final class ReplicaState {
         return isPartlyDropped;
     }
 
+    /// Returns whether the clock may cover events whose rows this node has handed off, and has not fetched again.
+    boolean hasHandedOff() {
+        return hasHandedOff;
+    }
+
     /// Returns the clock of the events that this replica has applied. The caller must not modify it.
     public PartitionClock clock() {
         return clock;
@@ -294,6 +304,10 @@ public final class ReplicaState {
         for (int database = 1; database < liveKeyCounts.length; database++) {
             liveKeyCounts[database] = in.varint();
         }
+    }
+
+    void readHandoffMarkFrom(BytesReader in) {
+        hasHandedOff = readFlag(in);
     }
 
     void writeWriterTo(BytesWriter out) {

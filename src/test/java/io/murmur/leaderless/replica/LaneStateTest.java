@@ -162,9 +162,9 @@ class LaneStateTest {
     @Test
     void refusesAnUnknownFormat() {
         byte[] bytes = changedState().toBytes();
-        bytes[0] = 6;
+        bytes[0] = 7;
         MalformedBytes refused = assertThrows(MalformedBytes.class, () -> empty().restore(bytes, LIMITS));
-        assertTrue(String.valueOf(refused.getMessage()).contains("format 6"), refused.getMessage());
+        assertTrue(String.valueOf(refused.getMessage()).contains("format 7"), refused.getMessage());
     }
 
     @Test

@@ -41,6 +41,8 @@ public final class JournalRecord {
     private static final int WRITER_RENEWED = 12;
     private static final int OPERATIONS_INHERITED = 13;
     private static final int FLOOR_RAISED = 14;
+    private static final int HANDED_OFF = 15;
+    private static final int FETCHED_AGAIN = 16;
     private static final int EVENTS_MAX = 1 << 20;
     private static final int PARTITION_MAX = (1 << 14) - 1;
 
@@ -66,6 +68,7 @@ public final class JournalRecord {
                         ReplicaEvent.IncarnationBegun _,
                         ReplicaEvent.TreeCorrected _,
                         ReplicaEvent.Voted _,
+                        ReplicaEvent.HandoffMarked _,
                         ReplicaEvent.ClockCleared _,
                         ReplicaEvent.EventsLost _,
                         ReplicaEvent.OperationsInherited _,
@@ -108,6 +111,8 @@ public final class JournalRecord {
                 events.writeTo(out.u8(FLOOR_RAISED).varint(partition));
             case ReplicaEvent.WriterRenewed(var partition, var writer) ->
                 out.u8(WRITER_RENEWED).varint(partition).varint(actors.indexOf(writer));
+            case ReplicaEvent.HandoffMarked(var partition, var hasHandedOff) ->
+                out.u8(hasHandedOff ? HANDED_OFF : FETCHED_AGAIN).varint(partition);
             case ReplicaEvent.ClockCleared(var partition) ->
                 out.u8(CLOCK_CLEARED).varint(partition);
             case ReplicaEvent.Voted(var partition) -> out.u8(VOTED).varint(partition);
@@ -182,6 +187,7 @@ public final class JournalRecord {
             case TREE_CORRECTED ->
                 new ReplicaEvent.TreeCorrected(partition, in.count(MerkleTree.SEGMENTS - 1), in.i64());
             case WRITER_RENEWED -> new ReplicaEvent.WriterRenewed(partition, readActor(in, actors));
+            case HANDED_OFF, FETCHED_AGAIN -> new ReplicaEvent.HandoffMarked(partition, kind == HANDED_OFF);
             case CLOCK_CLEARED -> new ReplicaEvent.ClockCleared(partition);
             case VOTED -> new ReplicaEvent.Voted(partition);
             case EVENTS_LOST -> new ReplicaEvent.EventsLost(partition, in.i64());

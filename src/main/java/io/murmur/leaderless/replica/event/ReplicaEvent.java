@@ -54,6 +54,10 @@ public sealed interface ReplicaEvent extends Message {
     /// A fallback node has learnt that all replicas have applied `events`, some of which they may purge.
     record FloorRaised(int partition, PartitionClock events) implements ReplicaEvent {}
 
+    /// The node has begun to drop rows that it has handed off, or has fetched them again. In between, its clock covers
+    /// events that it does not hold.
+    record HandoffMarked(int partition, boolean hasHandedOff) implements ReplicaEvent {}
+
     /// The replica has cleared its clock. The clock covered events whose rows this node had handed off to the
     /// replicas, and this node may have become a replica since its data directory was saved.
     record ClockCleared(int partition) implements ReplicaEvent {}

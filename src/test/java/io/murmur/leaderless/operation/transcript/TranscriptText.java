@@ -281,6 +281,7 @@ final class TranscriptText {
             case ReplicaEvent.FloorRaised _ -> "raises its purge floor";
             case ReplicaEvent.OperationsInherited _ -> "inherits operations";
             case ReplicaEvent.EventsLost _ -> "forgets what it remembered";
+            case ReplicaEvent.HandoffMarked(_, var hasHandedOff) -> hasHandedOff ? "lacks rows" : "has all rows";
             case ReplicaEvent.ClockCleared _ -> "clears its clock";
             case ReplicaEvent.Purged _ -> "purges " + (row == null ? "" : row.key());
             case ReplicaEvent.LeaseExtended(_, var ceiling) -> "lease up to " + ceiling;

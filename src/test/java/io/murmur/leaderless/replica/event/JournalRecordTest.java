@@ -115,6 +115,16 @@ class JournalRecordTest {
         assertEquals(raised, read(HexFormat.of().parseHex(golden)));
     }
 
+    @Test
+    void keepsTheBinaryFormatOfHandoffMarks() {
+        List<ReplicaEvent> marks =
+                List.of(new ReplicaEvent.HandoffMarked(3, true), new ReplicaEvent.HandoffMarked(3, false));
+        String golden = "010002" + "0f03" + "1003";
+
+        assertEquals(golden, HexFormat.of().formatHex(JournalRecord.encode(recorded(marks))));
+        assertEquals(marks, read(HexFormat.of().parseHex(golden)));
+    }
+
     private static List<ReplicaEvent> randomBatch(Random random) {
         RandomVersions versions = new RandomVersions(random);
         List<ReplicaEvent> batch = new ArrayList<>();
@@ -197,7 +207,7 @@ class JournalRecordTest {
     void namesTheErrorInMalformedBytes() {
         String actor = "01" + "00000000000000a100000000000000a2";
         assertRefused("format 2", "020000");
-        assertRefused("kind 15", "01" + "00" + "01" + "0f00");
+        assertRefused("kind 17", "01" + "00" + "01" + "1100");
         assertRefused("no table of actors", "01" + "00" + "01" + "02000001" + "01");
         assertRefused("a count is 1, at most 0", "01" + actor + "01" + "02" + "00" + "01" + "01" + "01");
         assertRefused("from 3 to 2", "01" + actor + "01" + "02" + "00" + "00" + "03" + "02");
