@@ -785,6 +785,8 @@ public enum Safeguard {
     FETCH_DELETED_SUMS,
     /// A count that lacks its deleted sum is taken only after all replicas were asked for it. Protects: G13.
     TAKE_ONLY_KNOWN_COUNTS,
+    /// A deleted sum may be outdated until a replica has confirmed it for the latest delete. Protects: G13.
+    CONFIRM_DELETED_SUMS,
     /// A replica keeps the sums that a `RENAME` has read until its delete arrives. Protects: G13.
     HOLD_MOVED_SUMS,
     /// A writer does not continue a count that a delete has cut. Protects: later increments count.

@@ -361,6 +361,7 @@ class ActiveReplicationSimulationTest {
                     FETCH_DELETED_SUMS,
                     END_EMPTY_SPANS,
                     TAKE_ONLY_KNOWN_COUNTS,
+                    CONFIRM_DELETED_SUMS,
                     HOLD_MOVED_SUMS,
                     NEW_COUNT_AFTER_DELETE,
                     PURGE_SPARES_COPY,

@@ -189,6 +189,8 @@ public enum Feature {
     OBJECT_PIECES(20),
     /// Replicas vote in the head of a collection to free a copy whose writer is gone.
     STAGE_VOTES(20),
+    /// Replicas confirm the deleted sums of counters in element rows.
+    CONFIRMED_SUMS(20),
     /// A writer can have more than two spans in the head of a collection, one for each life of the key.
     SPANS_OF_LIVES(20),
 

@@ -5,6 +5,7 @@ import io.murmur.cluster.ring.ClusterState;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.rows.AbandonedCopy;
+import io.murmur.leaderless.rows.ConfirmedSums;
 import io.murmur.leaderless.rows.HeadMarks;
 import io.murmur.leaderless.rows.LocalCollection;
 import io.murmur.leaderless.rows.PendingWork;
@@ -201,13 +202,16 @@ final class CollectionCorrections {
 
     /// Adds an empty event to a row, so that the other replicas fetch the row. They would not notice otherwise that
     /// it has a new sum of a deleted count, because storing such a sum changes no clock.
-    void announce(Key row) {
+    ///
+    /// @param confirmed the ends of the deletes for which the event [confirms][ConfirmedSums] the sums
+    void announce(Key row, List<Dot> confirmed) {
         if (mayCreateEvents()) {
-            createEvent(
-                    row,
-                    (event, terms) -> terms.merge()
-                            .applyElementChange(
-                                    collection.objectOf(row), Sibling::isRemoval, List.of(event.asMarker(terms))));
+            StoredObject before = collection.objectOf(row);
+            createEvent(row, (event, terms) -> {
+                StoredObject marked =
+                        terms.merge().applyElementChange(before, Sibling::isRemoval, List.of(event.asMarker(terms)));
+                return ConfirmedSums.confirm(before, marked, confirmed, event.first());
+            });
         }
     }
 

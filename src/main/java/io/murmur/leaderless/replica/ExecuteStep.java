@@ -6,6 +6,7 @@ import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.ConfirmedSums;
 import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.HeadMarks;
 import io.murmur.leaderless.rows.LocalCollection;
@@ -82,6 +83,15 @@ final class ExecuteStep {
 
         boolean isTooLargeForRepair(Namespace namespace, StoredObject before, StoredObject after) {
             return repair.refuses(namespace, before, after, rules.safeguards());
+        }
+
+        boolean confirmsSums() {
+            return isEverywhere(Feature.CONFIRMED_SUMS) && rules.safeguards().has(Safeguard.CONFIRM_DELETED_SUMS);
+        }
+
+        /// See [LocalCollection.Source#lacksSum]. Release 0.7 confirms no sums, so any sum must do beside it.
+        boolean lacksSum(StoredObject head, StoredObject row) {
+            return ConfirmedSums.areLackingIn(head, row) && (confirmsSums() || ElementRows.lacksDeletedSum(head, row));
         }
 
         boolean derivesExpiry() {
@@ -206,7 +216,7 @@ final class ExecuteStep {
         Mutation mutation = request.mutation();
         if (mutation instanceof AddToElement increment && request.needsWholeWrites() && fetchesSums()) {
             Key row = ElementRows.keyOf(request.key(), increment.name());
-            if (ElementRows.lacksDeletedSum(write.current(request.key()), write.current(row))) {
+            if (context.lacksSum(write.current(request.key()), write.current(row))) {
                 draft.replyNow(loaded.from(), new ReplicaReply.NeedsRows(correlation, List.of(row)));
                 return;
             }
@@ -304,7 +314,7 @@ final class ExecuteStep {
         }
 
         /// Returns whether the program may apply `effect`. It may not if the effect replaces a count that lacks its
-        /// deleted sum. Such a count reads as 0, so its increments would be lost. The effect is allowed once
+        /// deleted sum. Its increments would be lost or counted twice. The effect is allowed once
         /// all replicas were asked for the sum, because further waiting cannot help.
         private boolean mayTake(Key key, Mutation effect) {
             if (takenWithoutSums.isEmpty()

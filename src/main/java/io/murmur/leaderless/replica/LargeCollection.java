@@ -5,6 +5,7 @@ import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ExecutedKey;
+import io.murmur.leaderless.rows.ConfirmedSums;
 import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.LocalCollection;
 import io.murmur.leaderless.rows.LocalRow;
@@ -135,7 +136,7 @@ final class LargeCollection implements LocalCollection.Source {
     public void sweep(Key key) {
         StoredObject before = objectOf(key);
         StoredObject withSums = local.withHeldSums(objectOf(owner), before);
-        if (!withSums.equals(before)) {
+        if (!withSums.equals(before) || !confirmableByHeldSums(withSums).isEmpty()) {
             rowsWithNewSums.add(key);
         }
         var row = new RowChange(
@@ -147,6 +148,49 @@ final class LargeCollection implements LocalCollection.Source {
         if (!row.after().equals(before)) {
             draft.recordChange(row, List.of(), 0, List.of(), namespace.synced());
             draft.notifyIfPurgeable(row);
+        }
+    }
+
+    @Override
+    public boolean lacksSum(StoredObject head, StoredObject row) {
+        return context.lacksSum(head, row);
+    }
+
+    private List<Dot> confirmableByHeldSums(StoredObject row) {
+        return context.confirmsSums() ? local.confirmableByHeldSums(head(), row) : List.of();
+    }
+
+    /// Tells the other replicas what this one knows about the deleted sums of a row that it has just merged. Call
+    /// this before the merged events count as complete.
+    ///
+    /// @param correctsSender whether the sender lacks one of these sums
+    void announceSums(RowChange merged, boolean correctsSender) {
+        List<Dot> confirmed = context.confirmsSums()
+                ? ConfirmedSums.confirmable(head(), merged.after(), count -> hasSumAtDelete(merged.before(), count))
+                : List.of();
+        if (correctsSender || !confirmed.isEmpty()) {
+            corrections.announce(merged.key(), confirmed);
+        }
+    }
+
+    /// Returns whether an earlier row of this replica has all deleted increments of a cut count, and no later one.
+    private boolean hasSumAtDelete(StoredObject row, Sibling count) {
+        Dot end = ConfirmedSums.endOfDelete(head(), count);
+        long last = row.context().counterOf(end.actor());
+        if (last == 0 || last > end.counter() || !count.includes(new Dot(end.actor(), last))) {
+            return false;
+        }
+        // A deleted collection forgets how far it was complete, so the clock must cover the rest.
+        long known = Math.max(last, version().complete().counterOf(end.actor()));
+        return draft.clockOf(replica).missingOf(end.actor()).upTo(end.counter()).max() <= known;
+    }
+
+    private void announceHeldSums() {
+        while (!rowsWithNewSums.isEmpty()) {
+            rowsWithNewSums.forEach(row -> corrections.announce(row, confirmableByHeldSums(objectOf(row))));
+            rowsWithNewSums.clear();
+            // The tree lists the rows with unconfirmed sums.
+            prepareTree();
         }
     }
 
@@ -240,7 +284,7 @@ final class LargeCollection implements LocalCollection.Source {
                     .mergeThoseBegunElsewhere(
                             followedHead.context(), replica.self().node());
         }
-        rowsWithNewSums.forEach(corrections::announce);
+        announceHeldSums();
         if (wasHiding && !local.isHidingParts() && followedHead != null) {
             // No row may have changed in this batch, but clients must drop what they have cached.
             var unchanged = new RowChange(partition, owner, objectOf(owner), objectOf(owner));

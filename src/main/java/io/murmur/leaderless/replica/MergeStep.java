@@ -129,6 +129,9 @@ final class MergeStep {
         }
         if (merged.isNew() || !isIndexed) {
             recordMerge(replica, merged.row(), merged.ids(), isIndexed, now);
+            if (head != null && !merged.row().after().equals(current)) {
+                collections.of(replica, request.key().owner()).announceSums(merged.row(), false);
+            }
         }
         // The acknowledgement also reports the siblings of which the sender does not know.
         draft.replyStored(
@@ -205,9 +208,11 @@ final class MergeStep {
                                         : merged.ids().operations()),
                         true,
                         now);
-                if (row.key().isElementRow()
-                        && ElementRows.correctsCount(row.after(), Objects.requireNonNull(received.get(row.key())))) {
-                    collections.of(replica, request.key()).corrections().announce(row.key());
+                if (row.key().isElementRow()) {
+                    StoredObject sent = Objects.requireNonNull(received.get(row.key()));
+                    collections
+                            .of(replica, request.key())
+                            .announceSums(row, ElementRows.correctsCount(row.after(), sent));
                 }
             }
         }
@@ -370,7 +375,7 @@ final class MergeStep {
             collection.corrections().replaceLostSpan(orphaned, uncoveredDots);
         }
         if (request.key().isElementRow() && ElementRows.correctsCount(after, request.object())) {
-            collections.of(replica, request.key().owner()).corrections().announce(request.key());
+            collections.of(replica, request.key().owner()).corrections().announce(request.key(), List.of());
         }
         draft.replyStored(loaded, StoredObject.ABSENT);
     }

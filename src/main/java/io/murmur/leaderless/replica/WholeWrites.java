@@ -82,7 +82,7 @@ final class WholeWrites {
                 : effect.replacesKey() && hasPartOfWrite();
     }
 
-    /// Returns the first rows that [lack a deleted sum][ElementRows#lacksDeletedSum].
+    /// Returns the first rows that [lack a deleted sum][LargeCollection#lacksSum].
     List<Key> lackingSums() {
         return local.rowsLackingSums(LACKING_SUMS_MAX);
     }

@@ -85,7 +85,7 @@ public final class ElementLookup {
                 && row.superseded().isEmpty()) {
             // The usual row has one value, and nothing to add up.
             return shown.apply(row).isAliveAt(wallMillis) ? row : null;
-        } else if (ElementRows.lacksDeletedSum(head, row)) {
+        } else if (ConfirmedSums.areLackingIn(head, row)) {
             return null;
         }
         List<Value> name = List.of(Objects.requireNonNull(element.name()));

@@ -193,7 +193,7 @@ final class ElementTree implements StoredKeys {
         return names;
     }
 
-    /// Records whether an element [lacks a deleted sum][ElementRows#lacksDeletedSum].
+    /// Records whether an element [lacks a deleted sum][LocalCollection.Source#lacksSum].
     void markLackingSum(Value name, boolean isLacking) {
         mayLackSums |= isLacking;
         if (mayLackSums) {

@@ -81,6 +81,15 @@ final class HeldSums {
         return totals.equals(row.superseded()) ? row : StoredObject.of(row.context(), row.siblings(), totals);
     }
 
+    /// Returns whether the kept sum of a cut count is the one that it had at the delete in `head`. Only the sum at the
+    /// last read is known to have no unkept successor up to that read.
+    boolean hasSumAtDelete(StoredObject head, Sibling count) {
+        long read = held.counterOf(count.dot().actor());
+        long deleted = RowSpan.deletedUpTo(head, count.dot().actor());
+        Totals.Entry sum = deleted <= read && read < count.dot().counter() ? sumOf(count, read) : null;
+        return sum != null && sum.dot().counter() <= deleted;
+    }
+
     /// Returns the kept sums of a count, the latest first.
     private List<Totals.Entry> sumsOf(Sibling count) {
         List<Totals.Entry> sums = new ArrayList<>(1);

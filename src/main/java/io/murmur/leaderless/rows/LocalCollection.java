@@ -59,6 +59,9 @@ public final class LocalCollection {
         /// Removes the deleted values from a row, adds its [held sums][#withHeldSums], and reports that to
         /// [#onRowChanged].
         void sweep(Key row);
+
+        /// Returns whether another replica may know better how much `head` has deleted of a count in `row`.
+        boolean lacksSum(StoredObject head, StoredObject row);
     }
 
     /// Says up to which events a replica has received all rows.
@@ -224,6 +227,11 @@ public final class LocalCollection {
         return heldSums.addDeleted(head, row);
     }
 
+    /// Returns the ends of the deletes for which the held sums [confirm][ConfirmedSums] those in `row`.
+    public List<Dot> confirmableByHeldSums(StoredObject head, StoredObject row) {
+        return ConfirmedSums.confirmable(head, row, count -> heldSums.hasSumAtDelete(head, count));
+    }
+
     public Spools spools() {
         return spools;
     }
@@ -340,7 +348,7 @@ public final class LocalCollection {
             StoredObject head = source.objectOf(owner);
             List<ElementState> states = statesOf(changedNames, source);
             tree.update(type, states, wallMillis);
-            states.forEach(state -> tree.markLackingSum(state.name(), ElementRows.lacksDeletedSum(head, state.row())));
+            states.forEach(state -> tree.markLackingSum(state.name(), source.lacksSum(head, state.row())));
         }
         changedNames.clear();
         addedBytes = 0;
@@ -405,7 +413,9 @@ public final class LocalCollection {
             end = end.loweredTo(skipped.actor(), skipped.counter() - 1);
         }
         Step step = visit(position, end, rowsMax + changedRows, source, (key, row) -> {
-            if (!withHeldSums(source.objectOf(owner), row).equals(row)) {
+            StoredObject head = source.objectOf(owner);
+            if (!withHeldSums(head, row).equals(row)
+                    || !confirmableByHeldSums(head, row).isEmpty()) {
                 source.sweep(key);
             }
             markChanged(row.siblings());
@@ -466,7 +476,7 @@ public final class LocalCollection {
         return filter.type();
     }
 
-    /// Returns the first rows that [lack a deleted sum][ElementRows#lacksDeletedSum].
+    /// Returns the first rows that [lack a deleted sum][Source#lacksSum].
     public List<Key> rowsLackingSums(int rowsMax) {
         return tree.rowsLackingSums(rowsMax);
     }

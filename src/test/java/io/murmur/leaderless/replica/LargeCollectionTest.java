@@ -488,6 +488,10 @@ class LargeCollectionTest {
                             null,
                             true)));
             first.mergeFrom(second, row);
+            assertEquals(Reply.bulk("1"), first.run("HGET k n"));
+            assertEquals(needed, first.handle(read), "the sum is not confirmed yet");
+            second.pull(first, KEY);
+            first.mergeFrom(second, row);
         }
         assertInstanceOf(ReplicaReply.Executed.class, first.handle(read));
         assertEquals(Reply.bulk(isOn ? "1" : "0"), first.run("HGET k n"));

@@ -77,6 +77,11 @@ public final class DerivedRows {
             local.updateTree(
                     new LocalCollection.Source() {
                         @Override
+                        public boolean lacksSum(StoredObject head, StoredObject row) {
+                            return ConfirmedSums.areLackingIn(head, row);
+                        }
+
+                        @Override
                         public StoredObject objectOf(Key key) {
                             return store.object(0, key);
                         }

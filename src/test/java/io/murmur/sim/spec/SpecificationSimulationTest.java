@@ -83,6 +83,15 @@ class SpecificationSimulationTest {
     }
 
     @Test
+    void sumOfAnEarlierDeleteDoesNotStandForALaterOne() {
+        PinnedSeed.assertNeeds(
+                Safeguard.CONFIRM_DELETED_SUMS,
+                693_006_010_346L,
+                (seed, safeguards) ->
+                        List.copyOf(OverlapRun.run(seed, safeguards).kinds()));
+    }
+
+    @Test
     void targetOfACopyIsAlwaysWhole() {
         check(
                 Seeds.of(8, FULL_SEEDS),
