@@ -199,8 +199,9 @@ public enum Safeguard {
     /// A replica rejects a value that it once applied and has since dropped, unless it requested the value after
     /// its last purge. Protects: deletes stay deleted.
     REFUSE_SEEN_BEFORE,
-    /// A value that has ended only because of a sibling event is explicitly deleted before it is purged. Otherwise
-    /// the value could outlive that event on a replica that receives both again. Protects: deletes stay deleted.
+    /// A key with an expiry event is explicitly deleted before it is purged. Otherwise a value could outlive that
+    /// event on a replica that receives both again, or the event could end later additions. Protects: deletes stay
+    /// deleted.
     DELETE_BEFORE_PURGE,
     /// A lane evicts a key only if it still has the object that was examined. Protects: writes to a full cache.
     EVICT_ONLY_EXAMINED_OBJECT,

@@ -32,8 +32,8 @@ import java.util.TreeSet;
 /// the value back if it asked for the value after the replica's last purge. In that case the other replica holds the
 /// value because it was never purged.
 ///
-/// If a value has expired because of a separate expiry event, the key is deleted first, and that delete is purged
-/// ([PurgeStep]). The value and the expiry event could come back separately, but a delete covers both.
+/// A key with a separate expiry event is deleted first, and that delete is purged ([PurgeStep]). Otherwise a value
+/// could come back without that event, or the event could come back and apply to new additions.
 public final class PurgeRule {
 
     private PurgeRule() {}

@@ -265,6 +265,9 @@ final class PurgeStep {
     /// expiry but not the value. So the replica that starts the purge first replaces both with a delete, and the
     /// replicas then vote on that delete.
     ///
+    /// The same holds for an expiry event without any values. If it came back, it would apply to the additions that
+    /// a replica has made after its purge.
+    ///
     /// If this node may not create that delete, it purges the other keys and replies with a refusal. The initiator
     /// then tries again later.
     private void purgeAll(
@@ -310,16 +313,16 @@ final class PurgeStep {
     /// An expiry time that a count has inherited from its field is part of that count, and so is not separate.
     private static boolean hasSeparateExpiry(StoredObject object) {
         return object.hasRows()
+                || object.siblings().stream().anyMatch(Sibling::isExpiry)
                 || (object.isAlive()
                         && (object.hasFieldLifetimes()
                                 || object.siblings().stream()
-                                        .anyMatch(sibling -> sibling.isExpiry()
-                                                || (sibling.isValue()
-                                                        && sibling.element() == null
-                                                        && sibling.expiry() == null))));
+                                        .anyMatch(sibling -> sibling.isValue()
+                                                && sibling.element() == null
+                                                && sibling.expiry() == null)));
     }
 
-    /// Replaces the expired value and its expiry event with a delete. The delete gets the latest timestamp of the
+    /// Replaces the expired values and the expiry events with a delete. The delete gets the latest timestamp of the
     /// siblings that it replaces. No client asked for it, so under last-writer-wins it must not hide a concurrent
     /// write that this replica does not know.
     private void replaceWithDelete(ReplicaDraft replica, Key key, StoredObject current, Now now) {

@@ -11,6 +11,7 @@ import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.Part;
@@ -21,6 +22,7 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.type.collection.CountedElement;
 import io.murmur.leaderless.value.type.counter.Amount;
+import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Decision;
@@ -123,6 +125,42 @@ class EndedFromBesideTest {
     void anExpiredValueComesBackWithoutTheSafeguard() {
         begin(Safeguards.without(Safeguard.DELETE_BEFORE_PURGE));
         assertEquals(2, valuesAfterNextWrite().size());
+    }
+
+    /// Deletes the key concurrently with an `EXPIRE`, which leaves only that expiry event. The third replica misses
+    /// the purge. Returns the expiry time that it gives to an increment that follows the purge.
+    private long expiryTimeOfIncrementAfterPurge() {
+        first.write(KEY, "1", null);
+        deliver(first, second);
+        change(first, new Mutation.Expire(END + 9_000));
+        change(second, new Mutation.Delete());
+        deliver(second, first);
+        for (int round = 0; round < 2 && first.row(KEY).isKnown(); round++) {
+            deliver(first, second);
+            deliver(first, third);
+            purge(first);
+            purge(second);
+        }
+        assertEquals(StoredObject.ABSENT, second.row(KEY));
+        change(second, new CounterAdd(1));
+        deliver(second, third);
+        return third.row(KEY).expiresAt();
+    }
+
+    private static void change(TestLane lane, Mutation mutation) {
+        lane.handle(new ReplicaRequest.CreateEvent(
+                lane.routing(), Key.of(KEY), mutation, null, lane.operation(), Attempt.FIRST));
+    }
+
+    @Test
+    void aPurgedExpiryTimeDoesNotReachALaterAddition() {
+        assertEquals(Expiry.NEVER, expiryTimeOfIncrementAfterPurge());
+    }
+
+    @Test
+    void aPurgedExpiryTimeReachesALaterAdditionWithoutTheSafeguard() {
+        begin(Safeguards.without(Safeguard.DELETE_BEFORE_PURGE));
+        assertEquals(END + 9_000, expiryTimeOfIncrementAfterPurge());
     }
 
     @Test

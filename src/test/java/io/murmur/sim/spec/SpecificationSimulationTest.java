@@ -58,6 +58,13 @@ class SpecificationSimulationTest {
         assertEquals(List.of(), findings.kinds(), findings::report);
     }
 
+    /// In this seed, a replica misses the purge of a key that has only a pending deadline.
+    @Test
+    void purgedDeadlineDoesNotReachALaterIncrement() {
+        Findings findings = PartitionRun.run(1_008_100_269, Safeguards.ALL);
+        assertEquals(List.of(), findings.kinds(), findings::report);
+    }
+
     @Test
     void largeHashEndsWithItsLastLiveField() {
         Findings findings = PartitionRun.run(2_120_040, Safeguards.ALL);
