@@ -7,6 +7,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.ReplicaState;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
@@ -23,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -256,6 +258,15 @@ public final class ScriptedCluster {
         };
         nodes.get(node).submit(operation, TIMEOUT_MILLIS, once);
         world.after(2 * TIMEOUT_MILLIS * World.MILLI, () -> once.accept(new Outcome.Failed(Failure.UNKNOWN)));
+    }
+
+    /// From now on, tells `watcher` the node whose replica is about to execute a program.
+    public void watchPrograms(IntConsumer watcher) {
+        nodes.forEach(node -> node.watchRequests((to, message) -> {
+            if (message instanceof ReplicaRequest.Execute) {
+                watcher.accept(cluster.indexOf(to));
+            }
+        }));
     }
 
     public void pass(long millis) {

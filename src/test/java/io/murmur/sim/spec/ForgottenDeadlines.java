@@ -1,7 +1,11 @@
 package io.murmur.sim.spec;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which deadlines of a key count as never issued, because replicas need not remember them.
@@ -9,26 +13,33 @@ import org.jspecify.annotations.Nullable;
 /// A key can be deleted, or expire and be created again, any number of times while an addition is on its way. An exact
 /// result for that addition would need the times of all these lives. So a replica only has to remember its pending
 /// deadlines with their series, and the last time at which the key ended.
+///
+/// A deadline is forgotten only for the data that are concurrent with the command that has dropped it.
 final class ForgottenDeadlines {
     private final List<Event> events;
     private final List<Datum> data;
     private final Choices choices;
-    private final List<Event.Deadline> forgotten = new ArrayList<>();
+
+    /// The units for which each deadline counts as never issued.
+    private final Map<Step, Set<Datum.Unit>> forgotten = new LinkedHashMap<>();
 
     /// Whether the removed deadlines are forgotten, or null before the first one matters.
     private @Nullable Boolean forgetsRemoved;
 
-    private ForgottenDeadlines(List<Event> events, List<Datum> data, Choices choices) {
+    /// @param data the data that no event has removed
+    ForgottenDeadlines(List<Event> events, List<Datum> data, Choices choices) {
         this.events = events;
         this.data = data;
         this.choices = choices;
+        deadlinesOf(events).reversed().forEach(this::decide);
     }
 
-    /// @param data the data that no event has removed
-    static List<Event.Deadline> among(List<Event> events, List<Datum> data, Choices choices) {
-        var result = new ForgottenDeadlines(events, data, choices);
-        deadlinesOf(events).reversed().forEach(result::decide);
-        return result.forgotten;
+    boolean isForgottenFor(Datum.Unit unit, Event.Deadline deadline) {
+        return unitsOf(deadline).contains(unit);
+    }
+
+    private Set<Datum.Unit> unitsOf(Event.Deadline deadline) {
+        return forgotten.getOrDefault(deadline.step(), Set.of());
     }
 
     private static List<Event.Deadline> deadlinesOf(List<Event> events) {
@@ -39,21 +50,34 @@ final class ForgottenDeadlines {
     }
 
     private void decide(Event.Deadline deadline) {
-        List<Event> later = events.stream()
-                .filter(event -> event.step().hasSeen(deadline.step()) && hasDataUnawareOf(event))
-                .toList();
-        if ((!deadline.isOfSet() && forgotten.stream().anyMatch(next -> renews(next, deadline)))
-                || (later.stream().anyMatch(event -> removes(event, deadline)) && forgetsRemoved())
-                || (later.stream().anyMatch(event -> outdates(event, deadline))
-                        && choices.deviates(Choices.Corner.EARLIER_PASSED_TIME))) {
-            forgotten.add(deadline);
+        Set<Datum.Unit> units = new LinkedHashSet<>();
+        deadlinesOf(events).stream()
+                .filter(next -> !deadline.isOfSet() && renews(next, deadline))
+                .forEach(next -> units.addAll(unitsOf(next)));
+        List<Datum.Unit> ifRemoved = unitsAffectedBy(deadline, event -> removes(event, deadline));
+        if (!units.containsAll(ifRemoved) && forgetsRemoved()) {
+            units.addAll(ifRemoved);
         }
+        List<Datum.Unit> ifOutdated = unitsAffectedBy(deadline, event -> outdates(event, deadline));
+        if (!units.containsAll(ifOutdated) && choices.deviates(Choices.Corner.EARLIER_PASSED_TIME)) {
+            units.addAll(ifOutdated);
+        }
+        forgotten.put(deadline.step(), units);
     }
 
-    private boolean hasDataUnawareOf(Event event) {
-        return data.stream()
-                .map(Datum::origin)
-                .anyMatch(origin -> !origin.equals(event.step()) && !origin.hasSeen(event.step()));
+    private List<Datum.Unit> unitsAffectedBy(Event.Deadline deadline, Predicate<Event> drops) {
+        return events.stream()
+                .filter(event -> event.step().hasSeen(deadline.step()) && drops.test(event))
+                .flatMap(event -> data.stream().filter(datum -> isConcurrent(datum, event.step())))
+                .map(Datum::unit)
+                .toList();
+    }
+
+    /// An increment is concurrent only if its whole sum began without knowing the command.
+    private static boolean isConcurrent(Datum datum, Step step) {
+        return !step.hasSeen(datum.step())
+                && !datum.origin().equals(step)
+                && !datum.origin().hasSeen(step);
     }
 
     private boolean forgetsRemoved() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// G14: derives when each datum expires, by following a reader's events in the order of time.
@@ -21,38 +22,33 @@ final class Lifetimes {
     private final Choices choices;
     private final List<Event> events;
     private final List<Datum> data;
+    private final ForgottenDeadlines forgotten;
 
     /// The deadlines that apply to each unit.
     private final Map<Datum.Unit, List<Event.Deadline>> ofKey = new LinkedHashMap<>();
 
     private final Map<Datum.Unit, List<Event.Deadline>> ofField = new LinkedHashMap<>();
 
-    /// The deadlines of the key that nothing has replaced or removed.
-    private final List<Event.Deadline> current = new ArrayList<>();
-
     /// @param data the data whose times are needed
     Lifetimes(List<Event> events, List<Datum> data, Choices choices) {
         this.choices = choices;
         this.events = events;
         this.data = data;
-        List<Event.Deadline> forgotten = ForgottenDeadlines.among(events, data, choices);
+        this.forgotten = new ForgottenDeadlines(events, data, choices);
         for (Event event : events) {
-            long millis = event.step().millis();
             Map<Datum.Unit, Long> before = new LinkedHashMap<>();
             ofKey.forEach((unit, deadlines) -> before.put(unit, latestOf(deadlines)));
             if (event.clearing() != Event.Clearing.NONE) {
-                current.removeIf(deadline -> event.mayClear(deadline));
                 ofKey.values().forEach(deadlines -> clear(event, deadlines));
             }
             data.stream()
                     .map(Datum::unit)
                     .filter(unit -> unit.origin().equals(event.step()))
-                    .forEach(unit -> add(unit, millis));
+                    .forEach(this::add);
             Event.Deadline deadline = event.deadline();
             if (deadline != null && deadline.isOfFields()) {
                 applyToFields(event, deadline);
-            } else if (deadline != null && !forgotten.contains(deadline)) {
-                replace(current, deadline);
+            } else if (deadline != null) {
                 // A unit whose passed time this event has removed is alive again, and so gets the new time.
                 ofKey.forEach((unit, deadlines) -> apply(
                         event,
@@ -74,7 +70,7 @@ final class Lifetimes {
 
     private void apply(
             Event event, Event.Deadline deadline, Datum.Unit unit, List<Event.Deadline> deadlines, long expiresAt) {
-        if (applies(event, deadline, unit, expiresAt)) {
+        if (!forgotten.isForgottenFor(unit, deadline) && applies(event, deadline, unit, expiresAt)) {
             replace(deadlines, deadline);
             if (expiresAt > event.step().millis() && !has(event.shown(), unit) && isShortened(deadlines, deadline)) {
                 deadlines.remove(deadline);
@@ -94,13 +90,29 @@ final class Lifetimes {
                 && choices.deviates(Choices.Corner.SHORTENED_SERIES);
     }
 
-    private void add(Datum.Unit unit, long millis) {
+    private void add(Datum.Unit unit) {
+        long millis = unit.origin().millis();
         ofField.put(unit, new ArrayList<>());
         ofKey.put(
                 unit,
-                current.stream()
+                currentAt(unit.origin().index(), deadline -> !forgotten.isForgottenFor(unit, deadline)).stream()
                         .filter(deadline -> deadline.atMillis() > millis && reachesUnseen(deadline, unit))
                         .collect(Collectors.toCollection(ArrayList::new)));
+    }
+
+    /// Returns the deadlines of the key that were issued before a step, and that nothing has replaced or removed.
+    private List<Event.Deadline> currentAt(int index, Predicate<Event.Deadline> counts) {
+        List<Event.Deadline> current = new ArrayList<>();
+        for (Event event : events) {
+            if (event.step().index() <= index && event.clearing() != Event.Clearing.NONE) {
+                current.removeIf(event::mayClear);
+            }
+            Event.Deadline deadline = event.deadline();
+            if (event.step().index() < index && deadline != null && !deadline.isOfFields() && counts.test(deadline)) {
+                replace(current, deadline);
+            }
+        }
+        return current;
     }
 
     /// A time that has passed goes with the pending one to which it had lost.
@@ -223,7 +235,7 @@ final class Lifetimes {
 
     /// Returns since when the series runs that a new `EXPIRE` continues.
     long seriesMillisAt(long millis) {
-        return current.stream()
+        return currentAt(Integer.MAX_VALUE, _ -> true).stream()
                 .filter(deadline -> deadline.atMillis() > millis)
                 .mapToLong(Event.Deadline::seriesMillis)
                 .min()

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// It then catches up in small pages, while the links fail again and the client reads and writes at any node.
 ///
 /// There is one exception until the heal. Removing the last field deletes the key. If a replica has continued a count
-/// concurrently, readers leave out that count while they lack the sum that was deleted.
+/// concurrently, a replica leaves out that count while it lacks the sum that was deleted ([GroupRead]).
 final class WholeWriteRun {
     private static final Key KEY = Key.of("groups");
     private static final int ROUNDS = 5;
@@ -39,6 +39,11 @@ final class WholeWriteRun {
     private int writes;
     private int isolated = -1;
     private boolean isHealed;
+
+    /// The node that has executed the latest program, and the fields whose deleted sums it lacked when that began.
+    private int executor;
+
+    private Set<String> lackedAtExecution = Set.of();
 
     private WholeWriteRun(long seed, Safeguards safeguards) {
         var world = new World(seed);
@@ -56,6 +61,7 @@ final class WholeWriteRun {
 
     private Findings run() {
         cluster.restartWithSmallPages();
+        cluster.watchPrograms(this::noteExecutor);
         cluster.moveReplicas(ROUNDS * ScriptedCluster.DETECTION_MILLIS);
         for (int round = 0; round < ROUNDS; round++) {
             int lagging = anyNode();
@@ -158,9 +164,10 @@ final class WholeWriteRun {
                 .mapToObj(group -> Request.of(Stream.concat(Stream.of("HMGET", "groups"), fieldsOf(group))
                         .toArray(String[]::new)))
                 .toList();
-        List<Set<String>> lacking = new ArrayList<>(fieldsLackingSums());
+        lackedAtExecution = Set.of();
         Connection.Answer answer = client.transact(node, KEY, reads);
-        lacking.addAll(fieldsLackingSums());
+        // The lane can merge further rows before it executes the program.
+        List<Set<String>> lacking = List.of(lackedAtExecution, fieldsLackingSums(executor));
         lines.add("n" + node + " reads " + answer);
         List<Reply> groups = answer.replies();
         ScriptedCluster.Shape shape = cluster.shape();
@@ -170,12 +177,11 @@ final class WholeWriteRun {
             findings.count(shape.isPassive() ? "wholeWrites.refusedInPassive" : "wholeWrites.refusedWithQuorum");
         }
         for (int group = 0; groups != null && group < GROUPS; group++) {
-            Reply reply = groups.get(group);
-            List<String> fields = fieldsOf(group).toList();
-            if (isWhole(reply, fields, Set.of())) {
+            var read = new GroupRead(fieldsOf(group).toList(), OneRedis.textOf(groups.get(group)));
+            if (read.isWholeExcept(Set.of())) {
                 continue;
             }
-            if (!isHealed && lacking.stream().anyMatch(ofReplica -> isWhole(reply, fields, ofReplica))) {
+            if (!isHealed && lacking.stream().anyMatch(read::isWholeExcept)) {
                 findings.count("wholeWrites.lackingSums");
             } else {
                 findings.violate("a read shows a part of a write", lines);
@@ -184,30 +190,20 @@ final class WholeWriteRun {
         return groups != null;
     }
 
-    /// Returns whether the fields that lack a deleted sum are equal, and all others are too.
-    private static boolean isWhole(Reply reply, List<String> fields, Set<String> lacking) {
-        return reply instanceof Reply.Array(var values)
-                && IntStream.range(0, FIELDS)
-                        .boxed()
-                        .collect(Collectors.partitioningBy(
-                                i -> lacking.contains(fields.get(i)),
-                                Collectors.mapping(values::get, Collectors.toSet())))
-                        .values()
-                        .stream()
-                        .allMatch(distinct -> distinct.size() <= 1);
+    private void noteExecutor(int node) {
+        executor = node;
+        lackedAtExecution = fieldsLackingSums(node);
     }
 
-    /// Returns, for each node, the fields with a count whose deleted sum it lacks.
-    private List<Set<String>> fieldsLackingSums() {
-        return IntStream.range(0, cluster.size())
-                .mapToObj(node -> IntStream.range(0, GROUPS)
-                        .boxed()
-                        .flatMap(WholeWriteRun::fieldsOf)
-                        .filter(field -> ElementRows.lacksDeletedSum(
-                                cluster.storedAt(node, KEY),
-                                cluster.storedAt(node, ElementRows.keyOf(KEY, Value.of(field)))))
-                        .collect(Collectors.toSet()))
-                .toList();
+    /// Returns the fields with a count whose deleted sum the node lacks.
+    private Set<String> fieldsLackingSums(int node) {
+        StoredObject head = cluster.storedAt(node, KEY);
+        return IntStream.range(0, GROUPS)
+                .boxed()
+                .flatMap(WholeWriteRun::fieldsOf)
+                .filter(field -> ElementRows.lacksDeletedSum(
+                        head, cluster.storedAt(node, ElementRows.keyOf(KEY, Value.of(field)))))
+                .collect(Collectors.toSet());
     }
 
     private static Stream<String> fieldsOf(int group) {

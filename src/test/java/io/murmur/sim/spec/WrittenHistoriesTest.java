@@ -9,8 +9,8 @@ import io.murmur.machine.Safeguards;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The smallest forms of the histories in which [PartitionRun] has found replicas and specification to disagree. See
-/// [WrittenHistory] for their notation.
+/// The smallest forms of the histories in which [PartitionRun] has found replicas and specification to disagree, and
+/// histories in which the specification must reject expired data. See [WrittenHistory] for their notation.
 class WrittenHistoriesTest {
     private static final int NO_ROWS = 0;
     private static final int ROWS = 1;
@@ -216,6 +216,63 @@ class WrittenHistoriesTest {
             """;
         assertReads("set {b=, c=}", ROWS, history);
         assertReads("string 5", NO_ROWS, history);
+    }
+
+    @Test
+    void rejectsExpiredElementOfAnEarlierLifeWithoutConcurrency() {
+        assertAllowsOnly("set {c=} until 900", """
+            10 n0 SADD a; 20 n0 PEXPIREAT 100
+            110 n0 SADD b; 120 n0 PEXPIREAT 200
+            210 n0 SADD c; 220 n0 PEXPIREAT 900\
+            """);
+    }
+
+    @Test
+    void rejectsExpiredElementIfOnlyAnotherAdditionIsConcurrent() {
+        assertAllowsOnly("set {c=} until 900", """
+            10 n0 SADD a; 20 n0 PEXPIREAT 100; 30 n1 SADD d
+            110 n0 SADD b; 120 n0 PEXPIREAT 200
+            210 n0 SADD c; 220 n0 PEXPIREAT 900
+            230 exchange 0 1\
+            """);
+    }
+
+    @Test
+    void rejectsExpiredElementIfOnlyARenewalIsConcurrent() {
+        assertAllowsOnly("set {b=, c=, d=} until 9000", """
+            10 n0 SADD a; 20 n0 PEXPIREAT 100
+            110 n0 SADD b; 120 n0 PEXPIREAT 200
+            140 n1 SADD d; 150 n1 PEXPIREAT 9000
+            210 n0 SADD c; 220 n0 PEXPIREAT 900
+            230 exchange 0 1\
+            """);
+    }
+
+    @Test
+    void rejectsAdditionThatExpiredBeforeASeriesBegan() {
+        assertAllowsOnly("set {a=} until 9000", """
+            10 n0 SADD a; 20 exchange 0 1
+            30 n0 SADD b; 40 n0 PEXPIREAT 100
+            110 n1 PEXPIREAT 500; 120 n1 PEXPIREAT 9000
+            130 exchange 0 1\
+            """);
+    }
+
+    @Test
+    void rejectsExpiredSumOfWhichARenewalHasSeenNothing() {
+        assertAllowsOnly("string 10 until 9500", """
+            10 n0 INCRBY 1; 20 n0 PEXPIREAT 100; 30 n0 INCRBY 2
+            110 n1 SET 10; 120 n1 PEXPIREAT 9500
+            130 exchange 0 1\
+            """);
+    }
+
+    /// Checks that the specification rejects every other view at replica 0 after the history.
+    private static void assertAllowsOnly(String expected, String lines) {
+        var history = new WrittenHistory(NO_ROWS, Safeguards.ALL);
+        assertNull(history.play(linesOf(lines)));
+        assertEquals(expected, history.allowedAt(0, 300));
+        assertNull(history.play(List.of("300 n0 read")));
     }
 
     private static void assertReads(String expected, int headElements, String lines) {

@@ -41,6 +41,11 @@ final class WrittenHistory {
         return lastRead;
     }
 
+    /// Returns all views that the specification allows at a replica.
+    String allowedAt(int node, long millis) {
+        return ConcurrentKey.anyOf(specification.viewsAt(seen[node], millis).stream());
+    }
+
     /// Plays lines up to the first one that the specification rejects.
     @Nullable
     Mismatch play(List<String> lines) {
