@@ -772,6 +772,9 @@ public enum Safeguard {
     END_ONLY_COMPLETE_COLLECTION,
     /// A span whose rows have no values left is removed if it would outlast other values. Protects: G12.
     END_EMPTY_SPANS,
+    /// A note on the end of a collection that leaves out expired rows is ignored once the key's deadlines change,
+    /// because these rows may be alive again. Protects: G12 and G14.
+    BIND_NOTE_TO_DEADLINES,
     /// A write is refused if repair could not copy its object. Protects: replicas converge.
     REFUSE_UNREPAIRABLE_WRITE,
     /// A change of a head is repeated on the rows, if other replicas know that there are some. Protects: G2.

@@ -360,6 +360,7 @@ class ActiveReplicationSimulationTest {
                     REMOVAL_NEEDS_HEAD,
                     FETCH_DELETED_SUMS,
                     END_EMPTY_SPANS,
+                    BIND_NOTE_TO_DEADLINES,
                     TAKE_ONLY_KNOWN_COUNTS,
                     CONFIRM_DELETED_SUMS,
                     HOLD_MOVED_SUMS,

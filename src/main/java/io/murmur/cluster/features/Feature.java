@@ -191,6 +191,8 @@ public enum Feature {
     STAGE_VOTES(20),
     /// Replicas confirm the deleted sums of counters in element rows.
     CONFIRMED_SUMS(20),
+    /// A note on the end of a large collection can depend on the deadlines that its writer had.
+    BOUND_ROW_NOTES(20),
     /// A writer can have more than two spans in the head of a collection, one for each life of the key.
     SPANS_OF_LIVES(20),
 

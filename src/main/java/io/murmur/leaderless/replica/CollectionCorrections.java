@@ -117,7 +117,7 @@ final class CollectionCorrections {
         } else if (!mayCorrect(head)) {
             return false;
         }
-        var note = new RowNote(KeyType.HASH, head.statedBytes(), endsAt, head.context());
+        RowNote note = noteOf(head, KeyType.HASH, head.statedBytes(), endsAt);
         createEvent(collection.owner(), (event, terms) -> HeadMarks.note(head, note, event, terms));
         return true;
     }
@@ -157,8 +157,7 @@ final class CollectionCorrections {
                         || !RowStage.allIn(head).isEmpty())) {
             createEvent(collection.owner(), (event, terms) -> HeadMarks.endRows(head, type, isByCommand, event, terms));
         } else {
-            var note = new RowNote(
-                    type, local.bytes(), endsAt, endsAt == Expiry.NEVER ? VersionVector.EMPTY : head.context());
+            RowNote note = noteOf(head, type, local.bytes(), endsAt);
             // The tree still counts the fields that have expired.
             boolean endsKey = isByCommand
                     && (local.count() == 0 || endsAt <= context.now().wallMillis());
@@ -169,6 +168,19 @@ final class CollectionCorrections {
                             : HeadMarks.note(head, note, event, terms));
         }
         return true;
+    }
+
+    /// @param endsAt the time at which the last element expires, of those that have not expired with the key
+    private RowNote noteOf(StoredObject head, KeyType type, long bytes, long endsAt) {
+        if (endsAt == Expiry.NEVER) {
+            return new RowNote(type, bytes, endsAt, VersionVector.EMPTY);
+        }
+        var note = new RowNote(type, bytes, endsAt, head.context());
+        boolean dependsOnDeadlines =
+                HeadMarks.mayHideExpiredRows(head, context.now().wallMillis())
+                        && context.isEverywhere(Feature.BOUND_ROW_NOTES)
+                        && context.rules().safeguards().has(Safeguard.BIND_NOTE_TO_DEADLINES);
+        return dependsOnDeadlines ? note.boundTo(head) : note;
     }
 
     /// Returns whether this replica has all rows of `head`, and may create an event.

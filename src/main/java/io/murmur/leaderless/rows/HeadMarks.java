@@ -163,7 +163,9 @@ public final class HeadMarks {
     /// Ends a collection whose last element a command has removed, but keeps its expired rows, which another replica
     /// may have renewed.
     public static StoredObject endKey(StoredObject head, RowNote note, NewEvents event, Terms terms) {
-        return write(head, note, event, terms, endingWithKey(head, note.type(), terms));
+        Predicate<Sibling> ending = endingWithKey(head, note.type(), terms);
+        int deadlines = (int) head.expiries().stream().filter(ending).count();
+        return write(head, note.withoutDeadlines(deadlines), event, terms, ending);
     }
 
     /// Deletes all rows of a collection that is empty or has expired. Its pending deadlines and the hidden values of
@@ -185,6 +187,12 @@ public final class HeadMarks {
                 event,
                 terms,
                 keyEnds ? isOfRows.or(endingWithKey(head, type, terms)) : isOfRows);
+    }
+
+    /// Returns whether readers may leave out some rows because these have expired with the key.
+    public static boolean mayHideExpiredRows(StoredObject head, long wallMillis) {
+        return !head.deadlines().inForce(wallMillis).isEmpty()
+                || head.rowSpans().stream().anyMatch(span -> head.keyExpiryTimeOf(span) <= wallMillis);
     }
 
     /// Returns the spans that keep the key alive for longer than some of its other values.

@@ -2,6 +2,7 @@ package io.murmur.leaderless.operation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -10,8 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.features.Feature;
 import io.murmur.leaderless.replica.ThreeNodes;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.RowNote;
 import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Addition;
+import io.murmur.leaderless.value.type.DataTypes;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;
@@ -79,6 +83,13 @@ class DerivedExpiryTest {
         nor one in the head | b HSET k g 1;b HSET k f 1 | a PEXPIREAT k @50;a HPEXPIREAT k @150 FIELDS 1 g;wait 100;a HSET k f 2;b PEXPIREAT k @900;wait 100 | {f=2} @900 |
         emptying a new set erases no renewed one | a SADD k x y;a PEXPIREAT k @50 | b PEXPIREAT k @900;wait 100;a SADD k v w;a SREM k v w | {x y} @900 |
         nor does the expiry of a new field | a HSET k e 1 f 1;a PEXPIREAT k @50 | b PEXPIREAT k @900;wait 100;a HSET k g 1 h 1;a HPEXPIREAT k @150 FIELDS 2 g h;wait 100 | {e=1 f=1} @900 |
+        nor does a second renewal | a SADD k x y;a PEXPIREAT k @50 | b PEXPIREAT k @500;wait 100;a SADD k v w;a SREM k v w;heal;b PEXPIREAT k @900 | {x y} @900 | BIND_NOTE_TO_DEADLINES
+        emptying a new set erases none whose time was deleted | a SADD k x y;a PEXPIREAT k @50 | b DEL k;a SADD k p q;wait 100;a SADD k v w;a SREM k v w | {p q} | BIND_NOTE_TO_DEADLINES
+        or went with the last member | a SADD k x;a PEXPIREAT k @50 | b SREM k x;a SADD k p q;wait 100;a SADD k v w;a SREM k v w | {p q} | BIND_NOTE_TO_DEADLINES
+        the last field ends no hash whose time was deleted | a HSET k e 1 f 1;a PEXPIREAT k @50 | b DEL k;a HSET k p 1 q 1;wait 100;a HSET k g 1 h 1;a HPEXPIREAT k @150 FIELDS 2 g h;wait 100 | {p=1 q=1} | BIND_NOTE_TO_DEADLINES
+        or was replaced by a SET | a HSET k e 1 f 1;a PEXPIREAT k @50 | b SET k text PXAT @80;a HSET k p 1 q 1;wait 100;a HSET k g 1 h 1;a HPEXPIREAT k @150 FIELDS 2 g h;wait 100 | {p=1 q=1} | BIND_NOTE_TO_DEADLINES
+        an emptied set stays absent after a late renewal | a SADD k x y;a PEXPIREAT k @50;wait 100;a SADD k v w;a PEXPIREAT k @500 | b PEXPIREAT k @900;a SREM k v w | none |
+        the last field still ends a renewed hash | a HSET k e 1 f 1;a PEXPIREAT k @50;wait 100 | a HSET k g 1 h 1;a HPEXPIREAT k @150 FIELDS 2 g h;a PEXPIREAT k @900;wait 100;a EXISTS k | none |
         a deleted count is not renewed | a INCRBY k 5 | b DEL k;a PEXPIREAT k @50;a INCRBY k 2;wait 100;b INCRBY k 64;b PEXPIREAT k @900 | 64 @900 |
         nor are deleted rows | a HSET k a 1 b 1 | b DEL k;a PEXPIREAT k @50;a HSET k b 2;wait 100;b HSET k c 1;b PEXPIREAT k @900 | {c=1} @900 |
         a cleanup keeps the deadline that bridges two others | a HSET k a 1;a PEXPIREAT k @50 | a PEXPIREAT k @300;wait 100;b HSET k b 1 c 1;b PEXPIREAT k @9000;heal;b HPEXPIREAT k @200 FIELDS 1 c;wait 300;b HSET k b 2;wait 1500;wait 100 | {a=1 b=2} @9000 |
@@ -171,6 +182,25 @@ class DerivedExpiryTest {
         String history = "a SADD k x y;a PEXPIREAT k @50;heal;c PERSIST k;wait 100;a SADD k new;wait 1000;wait 1000";
         Safeguards safeguards = isOn ? Safeguards.ALL : Safeguards.without(Safeguard.READ_RENEWALS_BEFORE_CLEANUP);
         assertEquals(shown, shownAfter(history, isLarge, safeguards));
+    }
+
+    /// Nodes of 0.7 cannot decode a note that is bound to deadlines.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void bindsANoteToDeadlinesOnlyAfterAnUpgrade(boolean isUpgraded) {
+        ThreeNodes nodes = passive(true, Safeguards.ALL);
+        nodes.useFeatures(feature -> isUpgraded || feature != Feature.BOUND_ROW_NOTES);
+        nodes.run("a SADD k x y;a PEXPIREAT k @50;wait 100;a SADD k v w;a PEXPIREAT k @900;a SREM k v w");
+        StoredObject head = nodes.objectAt("a");
+        assertEquals(
+                List.of(isUpgraded ? 1 : -1),
+                head.siblings().stream()
+                        .filter(Sibling::isCorrection)
+                        .map(note ->
+                                assertInstanceOf(RowNote.class, note.part()).deadlines())
+                        .toList());
+        assertEquals(head, DataTypes.readObject(head.encoded()));
+        assertEquals("0", nodes.run("a EXISTS k"));
     }
 
     /// Nodes of 0.6 cannot derive the time of an addition, nor decode the view of an expiry event.

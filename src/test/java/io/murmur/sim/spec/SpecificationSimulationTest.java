@@ -65,6 +65,13 @@ class SpecificationSimulationTest {
         assertEquals(List.of(), findings.kinds(), findings::report);
     }
 
+    /// In this seed, a delete removes a deadline while another replica removes the last element that it shows.
+    @Test
+    void emptiedCollectionShowsRowsThatHaveLostTheirDeadline() {
+        Findings findings = PartitionRun.run(1_009_100_717, Safeguards.ALL);
+        assertEquals(List.of(), findings.kinds(), findings::report);
+    }
+
     @Test
     void largeHashEndsWithItsLastLiveField() {
         Findings findings = PartitionRun.run(2_120_040, Safeguards.ALL);
