@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The clients of a run with several regions, and the checks of what they see.
@@ -213,15 +214,18 @@ final class LinkedClients {
                 });
     }
 
-    /// Continues a session in another region, as `KV.SESSION BEGIN` does, and reads its write there from one replica.
+    /// Continues a session in another region, as `KV.SESSION BEGIN` does. Each node there then reads its write from one
+    /// replica.
     private void move(CausalSession session, Item item, SimRegion region) {
         int majority = Quorums.majorityOf(ScriptedCluster.REPLICAS);
-        Runnable read = () -> submit(region, session.bind(new ClientOperation.Get(item.key, 1)), outcome -> {
+        Consumer<Outcome> check = outcome -> {
             if (outcome instanceof Outcome.Read(var object) && item.changes.isEmpty()) {
                 verdicts.add("links.sessions", 1);
                 require(shows(object, item), "a session has lost " + item + " in " + region.name());
             }
-        });
+        };
+        Runnable read = () -> IntStream.range(0, region.cluster().size())
+                .forEach(node -> region.submit(node, session.bind(new ClientOperation.Get(item.key, 1)), check));
         List<ClientOperation.Confirm> arrivals = session.arrivals(_ -> majority, WAIT_MILLIS);
         if (arrivals.isEmpty()) {
             read.run();
