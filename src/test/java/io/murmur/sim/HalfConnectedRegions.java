@@ -127,7 +127,7 @@ final class HalfConnectedRegions {
                     outcome -> written.addAll(outcome.writtenContext() == null ? List.of() : List.of(key));
             region.cluster()
                     .submit(
-                            random.nextInt(region.cluster().size()),
+                            region.anyMember(random),
                             new ClientOperation.Put(
                                     key,
                                     new Mutation.Set(Value.of("value"), 0),

@@ -155,7 +155,7 @@ final class LinkedClients {
     }
 
     private void submit(SimRegion region, ClientOperation operation, Consumer<Outcome> whenDone) {
-        region.submit(random.nextInt(region.cluster().size()), operation, whenDone);
+        region.submit(region.anyMember(random), operation, whenDone);
     }
 
     private void create(SimRegion region, SimRegion other) {

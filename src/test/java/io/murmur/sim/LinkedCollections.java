@@ -195,8 +195,7 @@ final class LinkedCollections {
     }
 
     private void checkReadable(SimRegion region, Key key, int attempts) {
-        List<SimNode> members = region.members();
-        read(region, region.cluster().nodes().indexOf(members.get(random.nextInt(members.size()))), key, groups -> {
+        read(region, region.anyMember(random), key, groups -> {
             if (groups != null) {
                 verdicts.add("links.readsDuringCut", 1);
             } else if (attempts > 1) {

@@ -141,6 +141,12 @@ final class SimRegion {
         return cluster.nodes().stream().filter(node -> !node.hasDeparted()).toList();
     }
 
+    /// Returns the index of a random node that has not left the cluster.
+    int anyMember(SplittableRandom choice) {
+        List<SimNode> members = members();
+        return cluster.nodes().indexOf(members.get(choice.nextInt(members.size())));
+    }
+
     /// Returns whether some member has a value of the key.
     boolean holds(Key key) {
         return members().stream().anyMatch(node -> node.disk().object(key).isAlive());
