@@ -150,6 +150,33 @@ class WrittenHistoriesTest {
     }
 
     @Test
+    void concurrentSetWithoutATimeKeepsASumBeyondItsExpiry() {
+        assertAllowsOnly("string 51", """
+            10 n0 SET 50
+            20 n1 INCRBY 1; 30 n1 PEXPIREAT 100
+            110 exchange 0 1\
+            """);
+    }
+
+    @Test
+    void setDoesNotKeepASumThatHasExpiredBeforeIt() {
+        assertAllowsOnly("string 50", """
+            20 n1 INCRBY 1; 30 n1 PEXPIREAT 100
+            110 n0 SET 50
+            120 exchange 0 1\
+            """);
+    }
+
+    @Test
+    void concurrentHsetDoesNotKeepASumBeyondTheExpiryOfItsField() {
+        assertAllowsOnly("hash {a=50}", """
+            10 n0 HSET 50 a
+            20 n1 HINCRBY 1 a; 30 n1 HPEXPIREAT 100 a
+            110 exchange 0 1\
+            """);
+    }
+
+    @Test
     void sumExpiresIfOnlyADeletedSetHadKeptItAlive() {
         assertReads("string 2 until 900", NO_ROWS, """
             10 n1 INCRBY 1

@@ -146,7 +146,7 @@ final class CellHistory {
         List<Access> superseding = successors.computeIfAbsent(
                 write,
                 _ -> replacements.stream()
-                        .filter(other -> isCertain(other) && (order.knows(other, write) || hasSeen(other, write)))
+                        .filter(other -> isCertain(other) && mustHaveSeen(other, write))
                         .filter(other -> !mayOutliveRemoval(write, other))
                         .toList());
         return superseding.stream().anyMatch(other -> order.knows(read, other));
@@ -179,7 +179,27 @@ final class CellHistory {
                 .anyMatch(expiry -> timeOf(expiry) < startMillis(read)
                         && order.knows(expiry, write)
                         && order.knows(read, expiry)
-                        && expiries.stream().noneMatch(other -> mayExtend(other, expiry, read)));
+                        && expiries.stream().noneMatch(other -> mayExtend(other, expiry, read))
+                        && replacements.stream().noneMatch(other -> mayKeepIncrement(other, write, expiry, read)));
+    }
+
+    /// A `SET` without an expiry time has the deadline "never", which wins over a concurrent `EXPIRE`. So a
+    /// concurrent increment stays with the new value, unless it had expired before the `SET`. An `HSET` is no
+    /// deadline. A `SET` with a time counts as an expiry, in [#mayExtend].
+    private boolean mayKeepIncrement(Access put, Access write, Access expiry, Access read) {
+        return write.action() instanceof Action.Add
+                && write.cell().element() == null
+                && put.action() instanceof Action.Put
+                && expiries.stream().noneMatch(own -> own.isOfSameCall(put) && order.precedes(put, own))
+                && startMillis(put) <= timeOf(expiry)
+                && order.mayPrecede(put, read)
+                && !mustHaveSeen(write, put)
+                && !mustHaveSeen(expiry, put)
+                && !(mustHaveSeen(put, write) && isComplete(put, read));
+    }
+
+    private boolean mustHaveSeen(Access other, Access write) {
+        return order.knows(other, write) || hasSeen(other, write);
     }
 
     private boolean mayExtend(Access other, Access expiry, Access read) {

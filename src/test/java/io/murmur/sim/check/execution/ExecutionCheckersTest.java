@@ -36,6 +36,7 @@ class ExecutionCheckersTest {
     private static final Action MISSING = new Action.Read(null);
 
     private final List<Access> accesses = new ArrayList<>();
+    private Cell cell = FIELD;
     private CallOrder order = new CallOrder(Visibility.WRITES, false, (_, _) -> false);
 
     @Test
@@ -145,6 +146,56 @@ class ExecutionCheckersTest {
         call(2, 3, expireAt(10));
         call(20, 21, shows("10000"));
         assertRejected("counted though expired");
+    }
+
+    @Test
+    void letsConcurrentPutKeepAnIncrementOnlyOfAString() {
+        incrementExpiresBesidePut(TEXT, 0, 5, PUT);
+        assertAccepted();
+
+        incrementExpiresBesidePut(FIELD, 0, 5, PUT);
+        assertRejected("counted though expired");
+    }
+
+    @Test
+    void letsConcurrentPutKeepAnIncrementOnlyUntilItsOwnTime() {
+        incrementExpiresBesidePut(TEXT, 0, 5, PUT, expireAt(30));
+        assertAccepted();
+
+        incrementExpiresBesidePut(TEXT, 0, 5, PUT, expireAt(8));
+        assertRejected("counted though expired");
+    }
+
+    @Test
+    void letsOnlyATimelyPutKeepAnIncrement() {
+        order = new CallOrder(Visibility.OWN_REPLICA, false, (_, _) -> false);
+        incrementExpiresBesidePut(TEXT, 8, 9, PUT);
+        assertAccepted();
+
+        incrementExpiresBesidePut(TEXT, 11, 12, PUT);
+        assertRejected("counted though expired");
+    }
+
+    @Test
+    void rejectsIncrementThatIsKeptByAPutWhichItsExpiryHasSeen() {
+        incrementExpiresBesidePut(TEXT, 0, 3, PUT);
+        assertRejected("counted though expired");
+
+        order = new CallOrder(Visibility.OWN_REPLICA, false, (_, _) -> false);
+        assertAccepted();
+
+        call(6, 7, shows("10050"), new Action.Add(1, false), expireAt(10));
+        finalRead(22, 23, shows("40050"));
+        assertRejected("counted though expired");
+    }
+
+    /// An increment gets the expiry time 10, and a read shows it afterwards with the value of the put.
+    private void incrementExpiresBesidePut(Cell of, long startMillis, long endMillis, Action... put) {
+        accesses.clear();
+        cell = of;
+        call(startMillis, endMillis, put);
+        call(4, 5, INTEGER, expireAt(10));
+        finalRead(20, 21, shows("10050"));
     }
 
     @Test
@@ -330,8 +381,13 @@ class ExecutionCheckersTest {
                 endMillis * World.MILLI,
                 true,
                 "call " + accesses.size());
-        List.of(actions).forEach(action -> add(call, FIELD, action));
+        List.of(actions).forEach(action -> add(call, cell, action));
         return call;
+    }
+
+    private void finalRead(long startMillis, long endMillis, Action read) {
+        long start = startMillis * World.MILLI;
+        add(new Call(0, Call.NO_REPLICA, Call.Kind.FINAL, start, endMillis * World.MILLI, true, "final"), cell, read);
     }
 
     private void withdrawn(long startMillis, long endMillis, Action action) {
