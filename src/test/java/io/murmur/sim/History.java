@@ -296,20 +296,10 @@ public final class History {
             return operation.acknowledged() != null;
         }
 
-        public boolean mayHaveHappened() {
-            return !operation.isSurelyNotExecuted();
-        }
-
         /// Returns whether the write was refused because the key does not exist or has another type.
         public boolean isRefusedForWhatIsShown() {
             return operation.outcome instanceof Outcome.Failed(var failure)
                     && (failure == Failure.NO_SUCH_KEY || failure == Failure.WRONG_TYPE);
-        }
-
-        /// Returns whether a read may show this change. A refused change may have been visible for a moment,
-        /// until it was undone.
-        public boolean mayBeSeenBy(Operation read) {
-            return mayHaveHappened() || (isRefusedForWhatIsShown() && !operation.endedBefore(read));
         }
 
         /// Returns whether the change had taken full effect when the client received the reply, so that no
@@ -402,6 +392,14 @@ public final class History {
 
     public boolean wasWithdrawn(OperationId operation) {
         return withdrawals.contains(operation);
+    }
+
+    /// Returns whether an operation may see the effect of a change. A refused change is visible only if it was stored
+    /// and then withdrawn, and only to operations that begin before its reply.
+    public boolean maySee(Operation observer, Change change) {
+        Operation write = change.operation();
+        return !write.isSurelyNotExecuted()
+                || (wasWithdrawn(Objects.requireNonNull(write.write())) && !write.endedBefore(observer));
     }
 
     public void violate(String sentence) {

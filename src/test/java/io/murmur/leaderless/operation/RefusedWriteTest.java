@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests when a write is visible that only an outdated replica accepts. [ThreeNodes] explains the notation.
@@ -86,6 +87,45 @@ class RefusedWriteTest {
         nodes.run("wait 250");
         assertEquals("8", nodes.replyTo(write));
         assertEquals("{f=8.5}", nodes.shown());
+    }
+
+    /// The `SET` follows the removal, but the first acknowledgement that `a` gets reports it.
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, WRONG_TYPE"})
+    void aVisibleRemovalIsRefusedOnlyIfWritesDoNotReadFirst(boolean readsFirst, String reply) {
+        var nodes = nodesThatReadFirst(readsFirst);
+        nodes.run("a SADD k x y");
+        int removal = nodes.submit("a SREM k x");
+        nodes.deliverUntil(message ->
+                message instanceof ReplicaReply.Stored && nodes.objectAt("b").equals(nodes.objectAt("a")));
+        nodes.loseMessages();
+
+        assertEquals("0", nodes.run("cut a;b SISMEMBER k x"));
+        assertEquals("no reply", nodes.replyTo(removal));
+        nodes.run("b SET k text;join;wait 250");
+        assertEquals(List.of(reply, "text"), List.of(nodes.replyTo(removal), nodes.shown()));
+    }
+
+    /// `c` has missed the set, so its `HSET` is refused. Without reading first, that `HSET` is visible for a moment
+    /// and refuses the `SADD`, whose withdrawal cannot restore the element that it has replaced.
+    @ParameterizedTest
+    @CsvSource({"true, 0, {x y}", "false, WRONG_TYPE, {y}"})
+    void aReplacedElementIsSafeOnlyIfWritesReadFirst(boolean readsFirst, String reply, String shown) {
+        var nodes = nodesThatReadFirst(readsFirst);
+        nodes.run("cut c;a SADD k x y;cut a");
+        int other = nodes.submit("c HSET k f 1");
+        nodes.deliverUntil(message -> message instanceof ReplicaReply.Stored(_, var beyond) && beyond.isKnown());
+        nodes.loseMessages();
+
+        assertEquals(reply, nodes.run("cut c;a SADD k x"));
+        nodes.run("join;wait 250;heal");
+        assertEquals(List.of("WRONG_TYPE", shown), List.of(nodes.replyTo(other), nodes.shown()));
+    }
+
+    private static ThreeNodes nodesThatReadFirst(boolean readsFirst) {
+        return readsFirst
+                ? new ThreeNodes("k", false, Safeguards.ALL)
+                : TwoRoutesTest.withoutReadBeforeWrite(false, Safeguards.ALL);
     }
 
     @Test

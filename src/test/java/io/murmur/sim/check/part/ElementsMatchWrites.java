@@ -46,7 +46,7 @@ public final class ElementsMatchWrites implements Checker {
             StoredObject seen = operation.seen();
             if (seen != null) {
                 List<History.Change> changes = history.changesOf(operation.key());
-                new Judgement(changes, operation).read(history, seen);
+                new Judgement(history, changes, operation).read(seen);
             }
         }
         for (History.Operation operation : history.operations()) {
@@ -55,21 +55,21 @@ public final class ElementsMatchWrites implements Checker {
             for (History.Change change : changes) {
                 boolean isIts = change.operation() == operation;
                 if (isIts && number != null && clocksAreRight) {
-                    new Judgement(changes, operation).answer(history, change.mutation(), number);
+                    new Judgement(history, changes, operation).answer(change.mutation(), number);
                 } else if (isIts && change.isRefusedForWhatIsShown()) {
-                    new Judgement(changes, operation).refusal(history);
+                    new Judgement(history, changes, operation).refusal();
                 }
             }
         }
     }
 
     /// Checks one operation against all changes of its key.
-    private record Judgement(List<History.Change> changes, History.Operation by) {
+    private record Judgement(History history, List<History.Change> changes, History.Operation by) {
 
-        void read(History history, StoredObject seen) {
+        void read(StoredObject seen) {
             for (History.Change change : changes) {
                 if (change.mutation() instanceof ElementChange elements && !(elements instanceof RemoveElements)) {
-                    elements.names().forEach(name -> read(history, change, name, seen));
+                    elements.names().forEach(name -> read(change, name, seen));
                 }
             }
         }
@@ -80,7 +80,7 @@ public final class ElementsMatchWrites implements Checker {
                     && seen.typeAt(ConflictRule.SIBLINGS, millis) == elements.type();
         }
 
-        private void read(History history, History.Change change, Value name, StoredObject seen) {
+        private void read(History.Change change, Value name, StoredObject seen) {
             KeyType type = ((ElementChange) change.mutation()).type();
             Sibling sibling = CollectionView.find(seen, new Element(type, name), World.wallMillis(by.endNanos()));
             boolean isShown = sibling != null && isOfType(seen, change.mutation());
@@ -97,32 +97,32 @@ public final class ElementsMatchWrites implements Checker {
                 history.judged("ElementsMatchWrites.replaced");
             }
             if (!isShown && mustBeThere) {
-                violate(history, "an element is not there: " + name, change);
+                violate("an element is not there: " + name, change);
             } else if (sibling != null && mustBeGone) {
-                violate(history, "an element is still there: " + name, change);
+                violate("an element is still there: " + name, change);
             } else if (sibling != null
                     && sibling.operation().equals(change.operation().write())
                     && wasReplaced) {
-                violate(history, "a field shows what was replaced: " + name, change);
+                violate("a field shows what was replaced: " + name, change);
             }
         }
 
-        void answer(History history, Mutation mutation, long number) {
+        void answer(Mutation mutation, long number) {
             if (mutation instanceof ElementChange elements
                     && !mutation.isIncrement()
                     && elements.names().size() == 1) {
                 Value name = elements.names().getFirst();
                 boolean wasThere = (number == 0) == (mutation instanceof PutElements);
-                checkPresence(history, name, wasThere);
+                checkPresence(name, wasThere);
             }
         }
 
-        private void checkPresence(History history, Value name, boolean wasThere) {
+        private void checkPresence(Value name, boolean wasThere) {
             for (History.Change change : changes) {
                 if (isOlder(change) && mustBeThere(change, name) && !mayBeRenewed(change, name)) {
                     history.judged("ElementsMatchWrites.answers");
                     if (!wasThere) {
-                        violate(history, "answered as if there was no " + name, change);
+                        violate("answered as if there was no " + name, change);
                     }
                 }
             }
@@ -141,24 +141,24 @@ public final class ElementsMatchWrites implements Checker {
                     .anyMatch(change -> !change.equals(put)
                             && change.operation() != by
                             && puts(change.mutation(), name)
-                            && change.mayHaveHappened()
+                            && history.maySee(by, change)
                             && change.operation().endNanos() > by.startNanos()
                             && change.operation().startNanos() < by.endNanos());
         }
 
         /// Checks a refusal because of the key's type. The refusal is wrong if an acknowledged element must
         /// still exist.
-        void refusal(History history) {
+        void refusal() {
             history.judged("ElementsMatchWrites.refusals");
             for (History.Change change : changes) {
                 if (change.mutation() instanceof PutElements put
                         && put.names().stream().anyMatch(name -> mustBeThere(change, name))) {
-                    violate(history, "refused for what is not shown", change);
+                    violate("refused for what is not shown", change);
                 }
             }
         }
 
-        private void violate(History history, String what, History.Change change) {
+        private void violate(String what, History.Change change) {
             history.violate(what + " of " + change + " for " + by + "; of " + changes);
         }
 
@@ -186,7 +186,7 @@ public final class ElementsMatchWrites implements Checker {
                 case Mutation.Expire _, TypeChange _, WriteContent _, Mutation.Recorded _ -> false;
             };
             return removes
-                    && change.mayHaveHappened()
+                    && history.maySee(by, change)
                     && change.operation() != put.operation()
                     && change.operation() != by
                     && change.operation().startNanos() < by.endNanos()
@@ -198,7 +198,7 @@ public final class ElementsMatchWrites implements Checker {
             List<History.Change> ends = changes.stream()
                     .filter(change -> change.mutation() instanceof Mutation.Expire)
                     .filter(change ->
-                            change.mayHaveHappened() && change.operation().startNanos() < by.endNanos())
+                            history.maySee(by, change) && change.operation().startNanos() < by.endNanos())
                     .toList();
             return ends.isEmpty() || ends.stream().anyMatch(end -> removesExpiries(end, ends));
         }
@@ -231,7 +231,7 @@ public final class ElementsMatchWrites implements Checker {
                     && removal.operation().endedBefore(by)
                     && changes.stream()
                             .filter(put -> puts(put.mutation(), name))
-                            .filter(put -> put.mayBeSeenBy(by) && put.operation() != by)
+                            .filter(put -> history.maySee(by, put) && put.operation() != by)
                             .allMatch(put ->
                                     put.isAcknowledged() && put.operation().endedBefore(removal.operation()));
         }

@@ -26,6 +26,8 @@ import io.murmur.sim.History;
 import io.murmur.sim.World;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The checker of elements accepts correct histories and rejects each kind of wrong one.
 class ElementsMatchWritesTest {
@@ -38,7 +40,7 @@ class ElementsMatchWritesTest {
     private static final Outcome UNKNOWN = new Outcome.Failed(Failure.UNKNOWN);
     private static final Outcome REFUSED = new Outcome.Failed(Failure.OVERLOADED);
 
-    private final History history = new History(new Partitions(2));
+    private History history = new History(new Partitions(2));
 
     private static OperationId id(long number) {
         return new OperationId(7, number);
@@ -59,6 +61,19 @@ class ElementsMatchWritesTest {
 
     private void change(long number, Mutation mutation) {
         change(number, mutation, written(1), 5);
+    }
+
+    private void withdrawn(long number, Mutation mutation, long millis) {
+        change(number, mutation, new Outcome.Failed(Failure.WRONG_TYPE), millis);
+        history.withdrawn(id(number));
+    }
+
+    /// Adds a read that shows nothing, and counts the violations of one kind.
+    private long breachesOf(String kind) {
+        breaches();
+        return history.violations().stream()
+                .filter(violation -> violation.startsWith(kind))
+                .count();
     }
 
     private int breaches(long... shown) {
@@ -167,7 +182,7 @@ class ElementsMatchWritesTest {
     void acceptsRefusedElementShownBeforeReply() {
         change(1, PUT);
         change(2, REMOVE);
-        change(3, PUT, new Outcome.Failed(Failure.WRONG_TYPE), 500);
+        withdrawn(3, PUT, 500);
         assertEquals(0, breaches(3));
     }
 
@@ -175,8 +190,33 @@ class ElementsMatchWritesTest {
     void rejectsRefusedElementShownAfterReply() {
         change(1, PUT);
         change(2, REMOVE);
-        change(3, PUT, new Outcome.Failed(Failure.WRONG_TYPE), 5);
+        withdrawn(3, PUT, 5);
         assertTrue(breaches(3) > 0);
+    }
+
+    /// The read begins at 200 ms, and the `SET` after it explains the refusal.
+    @ParameterizedTest
+    @CsvSource({"true, 500, 0", "true, 175, 1", "false, 500, 1"})
+    void acceptsRefusedRemovalOrExpiryOnlyIfWithdrawnAndBeforeReply(boolean isWithdrawn, long millis, int expected) {
+        for (Mutation mutation : List.of(REMOVE, new Mutation.Expire(World.wallMillis(100 * World.MILLI)))) {
+            history = new History(new Partitions(2));
+            change(1, PUT);
+            change(2, mutation, new Outcome.Failed(Failure.WRONG_TYPE), millis);
+            if (isWithdrawn) {
+                history.withdrawn(id(2));
+            }
+            change(21, Mutation.set(Value.of("text")));
+            assertEquals(expected, breachesOf("an element is not there"), mutation::toString);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 0", "35, 1"})
+    void acceptsReplyThatMissesElementOfWithdrawnRemovalOnlyBeforeItsReply(long millis, int expected) {
+        change(1, PUT);
+        withdrawn(2, REMOVE, millis);
+        change(6, REMOVE, written(0), 5);
+        assertEquals(expected, breachesOf("answered as if there was no"));
     }
 
     @Test
