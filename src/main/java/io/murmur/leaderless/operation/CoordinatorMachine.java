@@ -236,6 +236,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         ticket.trace().branchFrom(key.trace(), key.correlation());
         if (key.element() != null) {
             keyRequests.rows().onLookupFailed(key.operation().key());
+        }
+        if (key.element() != null || key.plan().write() != null) {
             key.passToGeneralRoute();
             return key;
         }
@@ -684,8 +686,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         Level level = targets.writeLevel(program, target);
         boolean hasSession = !submission.seen().isEmpty();
         if (program instanceof ClientOperation.Put) {
-            // A plain write needs no more replicas than it does for a small collection.
-            level = new Level(1, level.writeQuorum(), level.conflict(), level.pushes());
+            level = level.ofPlainWrite();
         }
         var quorums = program.isWrite()
                 ? ExecutionQuorums.of(program.key(), target, level, hasSession, targets)

@@ -16,9 +16,9 @@ public record CoordinatorSettings(
         this(limits, safeguards, ConversionSettings.DEFAULT, true);
     }
 
-    /// Returns whether a write needs the general route, because an acknowledgement on the fast route could show that it
-    /// must be refused. That cannot happen if it replaces the key, or if the local replica is a quorum by itself.
-    /// Clients retry only writes that replace the key.
+    /// Returns whether a write must read a quorum first, because an acknowledgement on the fast route could show
+    /// that it must be refused. That cannot happen if it replaces the key, or if the local replica is a quorum by
+    /// itself. Clients retry only writes that replace the key.
     boolean mustReadFirst(ClientOperation.Put put, Target target, Level level) {
         return readsBeforeWrite
                 && !put.mutation().replacesKey()

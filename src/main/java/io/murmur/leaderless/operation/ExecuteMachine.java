@@ -47,9 +47,9 @@ import org.jspecify.annotations.Nullable;
 /// tried once for their rows. If the program would replace a count whose sum is still missing, all replicas must be
 /// read.
 ///
-/// A plain write begins here if it [must read first][CoordinatorSettings#mustReadFirst]. It can also come from the fast
-/// route ([WriteMachine]). If it already has events, the acknowledgements of its quorum replace the read of step 1, and
-/// step 2 corrects these events ([FirstRound]).
+/// A plain write that [must read first][CoordinatorSettings#mustReadFirst] begins here, unless [Runs] serves it. It
+/// can also come from the fast route ([WriteMachine]). If it already has events, the acknowledgements of its quorum
+/// replace the read of step 1, and step 2 corrects these events ([FirstRound]).
 ///
 /// If a script uses undeclared keys, step 2 has no effect, and steps 1 and 2 are repeated with them ([KeyDiscovery]).
 ///

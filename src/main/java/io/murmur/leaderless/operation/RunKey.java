@@ -23,7 +23,7 @@ final class RunKey implements RequestMachine {
     /// The element that a read of a large collection looks up, or null.
     private final @Nullable Element element;
 
-    /// The trace that this key shares with other keys of its run. It is null until the run has started.
+    /// The trace that this key shares with other keys of its run. It is null until its first run has started.
     private @Nullable OperationTrace trace;
     /// When the current step began.
     private Now since;
@@ -129,10 +129,10 @@ final class RunKey implements RequestMachine {
     @Override
     public void tick(Now now, Outputs<Outcome> out) {}
 
-    /// Passes the lookup of an element to the general route. A read of the whole key would only find that the key
-    /// is a large collection.
+    /// Passes the lookup of an element, or the read before a write, to the general route. For an element, a read of
+    /// the whole key would only find that the key is a large collection.
     void passToGeneralRoute() {
-        successor = new Successor.GeneralRoute(new LaneWork(operation, null), true);
+        successor = new Successor.GeneralRoute(new LaneWork(operation, null), element != null);
     }
 
     @Override

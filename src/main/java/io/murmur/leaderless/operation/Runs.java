@@ -10,6 +10,7 @@ import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ObjectDigest;
+import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -38,8 +39,11 @@ import org.jspecify.annotations.Nullable;
 /// Any other reply, and a reply that is late, makes the key *leave* its run. A [WriteMachine] or [ReadMachine] then
 /// takes its place and its correlation id, and continues from the replies so far. So an event is never created twice.
 ///
-/// A read of one element of a large collection works like that of a small key. If it leaves, it takes the general
-/// route.
+/// A write that [must read first][CoordinatorSettings#mustReadFirst] joins a run of reads, and then a run of writes if
+/// the local object includes those of a quorum. The general route would not have changed that object either.
+///
+/// A read of one element of a large collection works like that of a small key. If such a read leaves its run, or one
+/// that precedes a write, the operation takes the general route.
 ///
 /// Mutable, and part of one [CoordinatorMachine].
 final class Runs {
@@ -116,23 +120,31 @@ final class Runs {
                         || operation.key().length() > RunRequest.OBJECT_BYTES_MAX
                 ? null
                 : planOf(operation, targets);
-        if (plan == null
-                || (!plan.isFirstReplica() && !ticket.isForwarded() && operation.replyDependsOnOrder())
-                || (operation instanceof ClientOperation.Put put
-                        && settings.mustReadFirst(put, plan.target(), plan.level()))) {
+        if (plan == null || (!plan.isFirstReplica() && !ticket.isForwarded() && operation.replyDependsOnOrder())) {
             return false;
         }
-        List<RunKey> run = operation.isWrite() ? newWrites : newReads;
+        RunPlan write = plan.write();
+        boolean skipsRead = write != null
+                && operation instanceof ClientOperation.Put put
+                && !settings.mustReadFirst(put, write.target(), write.level());
+        join(
+                new RunKey(ticket, operation, element, skipsRead ? write : plan, requests.nextCorrelation(), now),
+                turn,
+                now);
+        return true;
+    }
+
+    private void join(RunKey key, Turn turn, Now now) {
+        List<RunKey> run = key.plan().read() == null ? newWrites : newReads;
         if (run.size() == RunRequest.SIZE_MAX
                 || (!run.isEmpty()
-                        && Math.abs(ticket.deadlineNanos()
+                        && Math.abs(key.ticket().deadlineNanos()
                                         - run.getFirst().ticket().deadlineNanos())
                                 > DEADLINE_SPREAD_NANOS)) {
             start(run, turn, now);
         }
-        RunKey key = new RunKey(ticket, operation, element, plan, requests.nextCorrelation(), now);
         requests.add(key);
-        return run.add(key);
+        run.add(key);
     }
 
     @SuppressWarnings("ReferenceEquality") // Both are replaced, never changed.
@@ -175,7 +187,7 @@ final class Runs {
             timeoutMillis = Math.min(timeoutMillis, key.ticket().remainingMillis(now));
             Routing routing = key.plan().routing(key.correlation());
             Element element = key.element();
-            if (key.operation() instanceof ClientOperation.Put put) {
+            if (key.plan().read() == null && key.operation() instanceof ClientOperation.Put put) {
                 writes.add(WriteMachine.createRequest(routing, put, WriteMachine.firstAttemptOf(put, key.ticket())));
             } else if (element != null) {
                 reads.add(
@@ -187,7 +199,7 @@ final class Runs {
         OperationTrace trace = new OperationTrace(self, lastArrival, false);
         trace.step(turn);
         trace.recordRequest(self, OperationTrace.RUN, false);
-        run.forEach(key -> key.setTrace(trace));
+        run.forEach(key -> key.setTrace(key.hasStarted() ? key.trace() : trace));
         run.clear();
         out.setTrace(null);
         out.send(
@@ -231,10 +243,10 @@ final class Runs {
             key.setLocal(reply, now);
             askOthers(key, reply, now);
             if (reply instanceof ReplicaReply.OfRead) {
-                confirm(key, from, now);
+                confirm(key, from, turn, now);
             }
-        } else if (local != null && isConfirmation(reply)) {
-            confirm(key, from, now);
+        } else if (local != null && (isConfirmation(reply) || addsNothingBeforeWrite(key, reply))) {
+            confirm(key, from, turn, now);
         } else {
             coordinator.onLeft(key, now);
             return false;
@@ -246,6 +258,16 @@ final class Runs {
         return reply.isPlainAcknowledgement()
                 || (!safeguards.has(Safeguard.LEAVE_RUN_ON_DIFFERENCE)
                         && (reply instanceof ReplicaReply.Stored || reply instanceof ReplicaReply.Held));
+    }
+
+    /// Returns whether a replica only lacks some of the local events, as is common for a key that is written often. A
+    /// replica without the key may have purged it.
+    private boolean addsNothingBeforeWrite(RunKey key, ReplicaReply reply) {
+        return key.plan().write() != null
+                && key.local() instanceof ReplicaReply.Held(_, var local)
+                && reply instanceof ReplicaReply.Held(_, var other)
+                && other.isKnown()
+                && new ObjectMerge(safeguards).merge(local, other).equals(local);
     }
 
     /// Returns the trace that continues `trace` after a reply. Keys that have shared a trace, and get their replies
@@ -314,11 +336,19 @@ final class Runs {
         }
     }
 
-    private void confirm(RunKey key, NodeId replica, Now now) {
+    private void confirm(RunKey key, NodeId replica, Turn turn, Now now) {
         if (!key.confirm(replica)) {
             return;
         }
         requests.remove(key.correlation());
+        RunPlan write = key.plan().write();
+        if (write != null) {
+            var next = new RunKey(key.ticket(), key.operation(), null, write, requests.nextCorrelation(), now);
+            key.trace().recordRequestOnce(write.target().self(), OperationTrace.RUN);
+            next.setTrace(key.trace());
+            join(next, turn, now);
+            return;
+        }
         key.ticket().trace().continueFrom(key.trace());
         if (key.local() instanceof ReplicaReply.EventCreated event
                 && key.operation() instanceof ClientOperation.Put put) {

@@ -75,8 +75,9 @@ final class WriteMachine implements EventCreator {
     private final Safeguards safeguards;
     private final ObjectMerge objectMerge;
 
-    /// Whether the local replica's decision stands, whatever others report. Such a write began with that replica
-    /// as its quorum ([CoordinatorSettings#mustReadFirst]). A new epoch may add replicas, but must not undo it.
+    /// Whether the local replica's decision stands, whatever others report. Such a write has read a quorum in its
+    /// run, or began with that replica as its quorum ([CoordinatorSettings#mustReadFirst]). A new epoch may add
+    /// replicas, but must not undo it.
     private final boolean isDecidedLocally;
 
     private Target target;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.murmur.leaderless.replica.ThreeNodes;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests when a write is visible that only an outdated replica accepts. [ThreeNodes] explains the notation.
 class RefusedWriteTest {
@@ -43,7 +45,16 @@ class RefusedWriteTest {
     @ParameterizedTest
     @MethodSource("cases")
     void isNeverStoredIfWritesReadFirst(Case tried) {
-        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
+        assertNeverStored(tried, new ThreeNodes("k", false, Safeguards.ALL));
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void isNeverStoredIfRunsReadFirst(Case tried) {
+        assertNeverStored(tried, new ThreeNodes("k", false, Safeguards.ALL).withRuns());
+    }
+
+    private static void assertNeverStored(Case tried, ThreeNodes nodes) {
         nodes.run(tried.history() + ";join");
         var stored = nodes.objectAt("b");
         int write = nodes.submit("a " + tried.write());
@@ -147,5 +158,40 @@ class RefusedWriteTest {
         var passive = new ThreeNodes("passive:k", false, Safeguards.ALL);
         passive.submit("a SADD k x");
         assertInstanceOf(ReplicaRequest.CreateEvent.class, passive.underWay().getFirst());
+    }
+
+    /// In the second history, `b` lacks an increment.
+    @ParameterizedTest
+    @ValueSource(strings = {"a INCRBY k 3;a INCRBY k 4", "a INCRBY k 3;cut b;a INCRBY k 4;join"})
+    void staysInRunsIfTheLocalReplicaKnowsAllThatTheQuorumDoes(String history) {
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL).withRuns();
+        nodes.run(history);
+
+        int write = nodes.submit("a INCRBY k 1");
+        nodes.deliverUntil(RunRequest.CreateEvents.class::isInstance);
+
+        assertEquals(1, nodes.underWay().size());
+        nodes.deliverUntil(ReplicaRequest.class::isInstance);
+        assertEquals("8", nodes.replyTo(write));
+        assertEquals("8", nodes.shown());
+    }
+
+    @Test
+    void leavesItsRunIfAnotherReplicaKnowsMore() {
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL).withRuns();
+
+        assertEquals("8", nodes.run("a INCRBY k 3;cut a;b INCRBY k 4;join;a INCRBY k 1"));
+    }
+
+    @Test
+    void isNotExecutedIfTheReadOfItsRunGetsNoReply() {
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL).withRuns();
+        nodes.run("a INCRBY k 3;cut a");
+
+        int write = nodes.submit("a INCRBY k 1");
+        nodes.run("wait 500;wait 600");
+
+        assertEquals("TRY_AGAIN", nodes.replyTo(write));
+        assertEquals("3", nodes.shown());
     }
 }

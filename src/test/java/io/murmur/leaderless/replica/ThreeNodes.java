@@ -16,6 +16,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
@@ -75,6 +76,7 @@ public final class ThreeNodes {
     private final List<ReplicaRequest> requestsToB = new ArrayList<>();
     private @Nullable NodeId cutOff;
     private long millis;
+    private boolean usesRuns;
 
     /// @param key the key for which `k` stands in commands
     /// @param isLarge whether every element beyond the first gets a row
@@ -115,6 +117,12 @@ public final class ThreeNodes {
 
     public void useFeatures(CommonFeatures features) {
         nodes.values().forEach(node -> node.lane.features = features);
+    }
+
+    /// Makes each input of a coordinator a batch, so that operations form runs.
+    public ThreeNodes withRuns() {
+        usesRuns = true;
+        return this;
     }
 
     /// Lets a replica refuse all further changes.
@@ -231,18 +239,39 @@ public final class ThreeNodes {
             step(letter.to, new CoordinatorInput.Replied(letter.from, reply, ServiceTime.unknown(0)));
             return;
         }
+        if (letter.message instanceof RunRequest run) {
+            for (int index = 0; index < run.size(); index++) {
+                Message request = run instanceof RunRequest.Changes changes
+                        ? changes.changeAt(index)
+                        : ((RunRequest.Queries) run).queries().get(index);
+                deliver(new Letter(letter.from, letter.to, request));
+            }
+            return;
+        }
         if (letter.to.equals(idOf("b"))) {
             requestsToB.add((ReplicaRequest) letter.message);
         }
-        List<ReplicaReply> replies = letter.message instanceof ReplicaRequest.Read read
-                ? List.of(new ReplicaReply.Held(read.routing().correlation(), node.lane.object(0, read.key())))
-                : node.lane.repliesTo((ReplicaRequest.Change) letter.message, node.closed);
-        replies.forEach(reply -> underWay.add(new Letter(letter.to, letter.from, reply)));
+        repliesOf(node, letter.message).forEach(reply -> underWay.add(new Letter(letter.to, letter.from, reply)));
+    }
+
+    private static List<ReplicaReply> repliesOf(Node node, Message request) {
+        if (request instanceof ReplicaRequest.Read read) {
+            return List.of(new ReplicaReply.Held(read.routing().correlation(), node.lane.object(0, read.key())));
+        } else if (request instanceof ReplicaRequest.Compare compare) {
+            return List.of(compare.shorten(
+                    new ReplicaReply.Held(compare.routing().correlation(), node.lane.object(0, compare.key()))));
+        }
+        return node.lane.repliesTo((ReplicaRequest.Change) request, node.closed);
     }
 
     private void step(NodeId id, CoordinatorInput input) {
         RecordedOutputs<Outcome> out = new RecordedOutputs<>();
-        node(id).coordinator.on(input, clusterAt(id), new Now(millis * 1_000_000, TestLane.WALL + millis), out);
+        Now now = new Now(millis * 1_000_000, TestLane.WALL + millis);
+        if (usesRuns) {
+            node(id).coordinator.beginBatch();
+        }
+        node(id).coordinator.on(input, clusterAt(id), now, out);
+        node(id).coordinator.on(new CoordinatorInput.BatchEnded(), clusterAt(id), now, out);
         for (Output<Outcome> output : out.drain()) {
             switch (output) {
                 case Output.Send<Outcome>(var to, var message, _) -> underWay.add(new Letter(id, to, message));

@@ -16,6 +16,11 @@ public record Level(int readQuorum, int writeQuorum, ConflictRule conflict, bool
         this(readQuorum, writeQuorum, ConflictRule.SIBLINGS, true);
     }
 
+    /// Returns the level of a plain write on the general route. Its read needs no more replicas than its W.
+    public Level ofPlainWrite() {
+        return new Level(1, writeQuorum, conflict, pushes);
+    }
+
     /// Returns how many replicas must hold the result of a read before the client gets it. With that number, no later
     /// read from a majority returns an older state, even if it asks fewer replicas than this read. Reads from less
     /// than a majority have no such guarantee.
