@@ -177,12 +177,7 @@ final class ChangedRows implements StoredRows.ChangeSource {
         while (count < addresses.length && at.next()) {
             addresses[count++] = at.address();
         }
-        long sum = prefetchedSum;
-        for (int index = 0; index < count; index++) {
-            long address = addresses[index];
-            sum += address < 0 ? 0 : cache.chunkOf(address).rowLengthAt(address);
-        }
-        prefetchedSum = sum;
+        prefetchedSum += cache.touch(addresses, count);
         return count;
     }
 

@@ -33,6 +33,11 @@ final class Chunk {
     private static final char UNUSED = 0;
     private static final char DEAD = Character.MAX_VALUE;
 
+    private static final int CACHE_LINE_BYTES = 64;
+
+    /// The CPU detects the sequential read of a longer entry by itself.
+    private static final int TOUCHED_BYTES_MAX = 1 << 10;
+
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     private final int number;
@@ -249,6 +254,18 @@ final class Chunk {
 
     int rowLengthAt(long address) {
         return bytes.getChar(offsetIn(address) + ROW_LENGTH);
+    }
+
+    /// Reads one byte in each cache line of an entry after its first. Returns their sum, which the caller must
+    /// keep.
+    long touch(long address) {
+        int start = offsetIn(address);
+        int end = start + Math.min(entryLengthAt(address), TOUCHED_BYTES_MAX);
+        long sum = 0;
+        for (int at = (start | (CACHE_LINE_BYTES - 1)) + 1; at < end; at += CACHE_LINE_BYTES) {
+            sum += bytes.get(at);
+        }
+        return sum;
     }
 
     boolean hasKeyAt(long address, Key key) {

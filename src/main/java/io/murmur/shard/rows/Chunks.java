@@ -134,4 +134,19 @@ final class Chunks {
     void close() {
         slabs.close();
     }
+
+    /// Loads the entries at the first `count` addresses into the CPU's cache, and skips negative addresses. Returns
+    /// a number that the caller must keep, or the compiler drops the reads.
+    long touch(long[] addresses, int count) {
+        long sum = 0;
+        for (int index = 0; index < count; index++) {
+            long address = addresses[index];
+            sum += address < 0 ? 0 : of(address).entryLengthAt(address);
+        }
+        for (int index = 0; index < count; index++) {
+            long address = addresses[index];
+            sum += address < 0 ? 0 : of(address).touch(address);
+        }
+        return sum;
+    }
 }

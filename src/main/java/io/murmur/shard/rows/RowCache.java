@@ -131,6 +131,11 @@ public final class RowCache implements AutoCloseable {
         slots.prefetch(owner, keys);
     }
 
+    /// See [Chunks#touch]. May be called from any thread while the chunks are held.
+    long touch(long[] addresses, int count) {
+        return chunks.touch(addresses, count);
+    }
+
     /// Returns the row at an address that [#search] has just returned, or null if the key has no row.
     @Nullable
     Row use(long address) {

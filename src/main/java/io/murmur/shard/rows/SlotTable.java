@@ -2,7 +2,6 @@ package io.murmur.shard.rows;
 
 import io.murmur.machine.Key;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ final class SlotTable {
     private static final int OWNER_FACTOR = 0x9E3779B9;
 
     /// The number of keys from which a prefetch saves more than it costs.
-    private static final int PREFETCHED_KEYS_MIN = 16;
+    private static final int PREFETCHED_KEYS_MIN = 4;
 
     private final Chunks chunks;
     /// The sets, in pages of the size of a chunk. A page is allocated when it gets its first key.
@@ -78,8 +77,9 @@ final class SlotTable {
         return RowCache.NONE;
     }
 
-    /// Loads the sets and entries of many keys into the CPU's cache. Each [#find] waits for main memory twice in a row.
-    /// The reads in each loop here do not depend on each other, so the CPU waits for many of them at once.
+    /// Loads the sets and entries of many keys into the CPU's cache. Reading a row waits for main memory three
+    /// times in a row: for its set, its header and the rest of it. The reads in each loop here do not depend on
+    /// each other, so the CPU waits for many of them at once.
     void prefetch(int owner, Collection<Key> keys) {
         if (keys.size() < PREFETCHED_KEYS_MIN) {
             return;
@@ -95,12 +95,13 @@ final class SlotTable {
             ByteBuffer page = pages[pageOf(setHash)];
             sum += page == null ? 0 : page.getLong(setOf(setHash));
         }
-        long[] addresses = new long[count];
-        Arrays.setAll(addresses, index -> likelyAddress(owner, hashes[index]));
-        for (long address : addresses) {
-            sum += address == RowCache.NONE ? 0 : chunks.of(address).ownerAt(address);
+        long[] addresses = hashes;
+        count = 0;
+        for (long hash : hashes) {
+            addresses[count] = likelyAddress(owner, hash);
+            count += addresses[count] == RowCache.NONE ? 0 : 1;
         }
-        prefetchedSum = sum;
+        prefetchedSum = sum + chunks.touch(addresses, count);
     }
 
     /// Like [#find], but does not compare the key.

@@ -6,10 +6,12 @@ import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Lookups;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -102,6 +104,18 @@ public final class ReadRun {
 
     long replyBytes() {
         return replyBytes;
+    }
+
+    /// Returns the first key of each read.
+    public List<Key> keys() {
+        List<Key> keys = new ArrayList<>(requests.size());
+        for (GroupRequest request : requests) {
+            Request command = ((GroupOperation.Command) request.operation()).command();
+            if (command.size() > 1) {
+                keys.add(Key.inDatabase(request.client().database(), command.bytesAt(1)));
+            }
+        }
+        return keys;
     }
 
     /// Executes the reads in order, and times each one. Throws what [Engine#runOrAbortIfUnknown] throws.

@@ -12,6 +12,7 @@ import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.state.Change;
 import io.murmur.consensus.raft.LogEntry;
 import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ public final class EntryChecker {
         }
         Progress current = progress != null && progress.index() == entry.index() && progress.term() == entry.term()
                 ? progress
-                : new Progress(entry.index(), entry.term(), RowCheck.allOf(entry), new ArrayList<>());
+                : begin(entry);
         if (!safeguards.has(Safeguard.CHECK_UNAPPLIED_ROWS)) {
             current.remaining().removeIf(check -> check.sinceIndex() > appliedIndex);
         }
@@ -88,6 +89,14 @@ public final class EntryChecker {
             return Verdict.WAIT;
         }
         return current.differing().isEmpty() ? Verdict.ACCEPT : dispute(entry, current.differing(), step);
+    }
+
+    private Progress begin(LogEntry entry) {
+        List<RowCheck> checks = RowCheck.allOf(entry);
+        List<Key> keys = new ArrayList<>(checks.size());
+        checks.forEach(check -> keys.add(check.key()));
+        rows.prefetch(keys);
+        return new Progress(entry.index(), entry.term(), checks, new ArrayList<>());
     }
 
     /// Adds this replica's version to `differing` if it fails the check. Returns false if the row has to be loaded.

@@ -327,6 +327,7 @@ public final class LeaderTerm {
             return false;
         }
         newest.resetReadIndex(0);
+        rows.prefetch(run.keys());
         try {
             Workspace workspace = newest.openWorkspace(false, settings.changeBytesMax(), step);
             if (!run.execute(engine, workspace, startNanos, step::runningNanos)) {
