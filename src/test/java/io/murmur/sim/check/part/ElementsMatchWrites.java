@@ -2,6 +2,7 @@ package io.murmur.sim.check.part;
 
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -13,18 +14,23 @@ import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.leaderless.value.type.collection.ElementChange;
 import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.leaderless.value.type.collection.RemoveElements;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Value;
+import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.World;
 import io.murmur.sim.check.Checker;
 import java.util.List;
+import java.util.Objects;
 
 /// Checks that elements of collections keep the guarantees for quorum reads, superseding writes and conflicts. It
-/// uses only the times at which operations began and ended.
+/// uses the times at which operations began and ended, and the contexts that clients sent and received.
 ///
 /// - An element whose put was acknowledged is shown, unless a later or concurrent write may have removed it.
 /// - An element that was removed and not put again is not shown.
-/// - A field does not show a value that an acknowledged write replaced.
+/// - A field does not show a value that an acknowledged write replaced. A write with a context is concurrent with
+///   the values that it does not know, so a wrong clock can make one of them the newest.
 /// - No reply says that an existing element is missing, unless the element was put again at the same time. A reply
 ///   may count a removed element, because the coordinating replica may not have received the removal yet.
 ///
@@ -46,7 +52,7 @@ public final class ElementsMatchWrites implements Checker {
             StoredObject seen = operation.seen();
             if (seen != null) {
                 List<History.Change> changes = history.changesOf(operation.key());
-                new Judgement(history, changes, operation).read(seen);
+                new Judgement(history, changes, operation).read(seen, clocksAreRight);
             }
         }
         for (History.Operation operation : history.operations()) {
@@ -66,10 +72,10 @@ public final class ElementsMatchWrites implements Checker {
     /// Checks one operation against all changes of its key.
     private record Judgement(History history, List<History.Change> changes, History.Operation by) {
 
-        void read(StoredObject seen) {
+        void read(StoredObject seen, boolean clocksAreRight) {
             for (History.Change change : changes) {
                 if (change.mutation() instanceof ElementChange elements && !(elements instanceof RemoveElements)) {
-                    elements.names().forEach(name -> read(change, name, seen));
+                    elements.names().forEach(name -> read(change, name, seen, clocksAreRight));
                 }
             }
         }
@@ -80,20 +86,21 @@ public final class ElementsMatchWrites implements Checker {
                     && seen.typeAt(ConflictRule.SIBLINGS, millis) == elements.type();
         }
 
-        private void read(History.Change change, Value name, StoredObject seen) {
+        private void read(History.Change change, Value name, StoredObject seen, boolean clocksAreRight) {
             KeyType type = ((ElementChange) change.mutation()).type();
             Sibling sibling = CollectionView.find(seen, new Element(type, name), World.wallMillis(by.endNanos()));
             boolean isShown = sibling != null && isOfType(seen, change.mutation());
             boolean mustBeThere = mustBeThere(change, name);
             boolean mustBeGone = mustBeGone(name);
-            boolean wasReplaced = sibling != null && wasReplaced(change, name);
+            List<History.Change> laterPuts = laterPuts(change, name);
+            boolean hasLaterPut = sibling != null && !laterPuts.isEmpty();
             if (mustBeThere) {
                 history.judged("ElementsMatchWrites.present");
             }
             if (mustBeGone) {
                 history.judged("ElementsMatchWrites.gone");
             }
-            if (wasReplaced) {
+            if (hasLaterPut) {
                 history.judged("ElementsMatchWrites.replaced");
             }
             if (!isShown && mustBeThere) {
@@ -102,8 +109,12 @@ public final class ElementsMatchWrites implements Checker {
                 violate("an element is still there: " + name, change);
             } else if (sibling != null
                     && sibling.operation().equals(change.operation().write())
-                    && wasReplaced) {
-                violate("a field shows what was replaced: " + name, change);
+                    && hasLaterPut) {
+                if (clocksAreRight || laterPuts.stream().anyMatch(later -> mustKnow(later, sibling.dot()))) {
+                    violate("a field shows what was replaced: " + name, change);
+                } else {
+                    history.judged("ElementsMatchWrites.concurrentByContext");
+                }
             }
         }
 
@@ -236,16 +247,34 @@ public final class ElementsMatchWrites implements Checker {
                                     put.isAcknowledged() && put.operation().endedBefore(removal.operation()));
         }
 
-        private boolean wasReplaced(History.Change put, Value name) {
-            return put.isAcknowledged()
-                    && put.mutation() instanceof PutElements(var type, _, _, _)
-                    && type != KeyType.SET
-                    && changes.stream()
-                            .anyMatch(later -> later.mutation() instanceof PutElements elements
-                                    && elements.names().contains(name)
-                                    && later.isAcknowledged()
-                                    && put.operation().endedBefore(later.operation())
-                                    && later.operation().endedBefore(by));
+        /// Returns the acknowledged puts of a field that ran after `put` and before the checked operation.
+        private List<History.Change> laterPuts(History.Change put, Value name) {
+            boolean hasValue =
+                    put.mutation() instanceof PutElements(var type, _, _, _) && type != KeyType.SET;
+            if (!put.isAcknowledged() || !hasValue) {
+                return List.of();
+            }
+            return changes.stream()
+                    .filter(later -> later.mutation() instanceof PutElements elements
+                            && elements.names().contains(name)
+                            && later.isAcknowledged()
+                            && put.operation().endedBefore(later.operation())
+                            && later.operation().endedBefore(by))
+                    .toList();
+        }
+
+        /// Returns whether an acknowledged write must know an event that was acknowledged before it began. A write
+        /// with a context does not ask a quorum. It knows only that context, and the events of its own replica,
+        /// which its reply shows.
+        private boolean mustKnow(History.Change write, Dot event) {
+            VersionVector replied = Objects.requireNonNull(write.operation().acknowledged());
+            for (Fact.Sent sent : history.all(Fact.Sent.class)) {
+                CausalPast past = sent.put().past();
+                if (sent.operation() == write.operation() && past != null) {
+                    return past.context().covers(event) || replied.covers(event);
+                }
+            }
+            return true;
         }
     }
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.operation.message.AttemptCount;
+import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.CausalPast;
@@ -22,9 +24,11 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
+import io.murmur.sim.Fact;
 import io.murmur.sim.History;
 import io.murmur.sim.World;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,9 +45,14 @@ class ElementsMatchWritesTest {
     private static final Outcome REFUSED = new Outcome.Failed(Failure.OVERLOADED);
 
     private History history = new History(new Partitions(2));
+    private boolean clocksAreRight = true;
 
     private static OperationId id(long number) {
         return new OperationId(7, number);
+    }
+
+    private static Dot dot(long number) {
+        return new Dot(new ActorId(new NodeId(0xA), 1), number);
     }
 
     private static Outcome written(long number) {
@@ -63,6 +72,13 @@ class ElementsMatchWritesTest {
         change(number, mutation, written(1), 5);
     }
 
+    /// Adds a put with the context that its client sent, and the one in its reply.
+    private void put(long number, @Nullable CausalPast sent, CausalPast replied) {
+        change(number, PUT, new Outcome.Written(replied, true, 0), 5);
+        var put = new ClientOperation.Put(KEY, PUT, sent, id(number), AttemptCount.ONLY, 0);
+        history.note(new Fact.Sent(history.operations().getLast(), put));
+    }
+
     private void withdrawn(long number, Mutation mutation, long millis) {
         change(number, mutation, new Outcome.Failed(Failure.WRONG_TYPE), millis);
         history.withdrawn(id(number));
@@ -79,19 +95,14 @@ class ElementsMatchWritesTest {
     private int breaches(long... shown) {
         StoredObject seen = StoredObject.ABSENT;
         for (long number : shown) {
-            Sibling sibling = new Sibling(
-                    new Dot(new ActorId(new NodeId(0xA), 1), number),
-                    number,
-                    id(number),
-                    Value.of("v"),
-                    null,
-                    new Element(KeyType.HASH, NAME));
+            Sibling sibling =
+                    new Sibling(dot(number), number, id(number), Value.of("v"), null, new Element(KeyType.HASH, NAME));
             seen = StoredObject.of(VersionVector.of(sibling.dot()), List.of(sibling));
         }
         var read = new History.Operation(20, KEY, null, true, 200 * World.MILLI);
         history.add(read);
         read.end(new Outcome.Read(seen), 205 * World.MILLI);
-        new ElementsMatchWrites(true).check(history);
+        new ElementsMatchWrites(clocksAreRight).check(history);
         return history.violations().size();
     }
 
@@ -142,6 +153,29 @@ class ElementsMatchWritesTest {
         change(1, PUT);
         change(2, PUT, written(0), 5);
         assertEquals(0, breaches(2));
+        assertEquals(1, breaches(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, false, 0", "true, false, false, 1", "false, true, false, 1", "false, false, true, 1"})
+    void acceptsEarlierValueOnlyIfClocksAreWrongAndWriteWithContextDoesNotKnowIt(
+            boolean hasRightClocks, boolean isInContext, boolean isInReply, int expected) {
+        clocksAreRight = hasRightClocks;
+        CausalPast first = CausalPast.of(VersionVector.of(dot(1)));
+        change(1, PUT);
+        put(2, isInContext ? first : CausalPast.EMPTY, isInReply ? first : CausalPast.EMPTY);
+
+        assertEquals(0, breaches(2));
+        assertEquals(expected, breaches(1));
+    }
+
+    @Test
+    void rejectsValueThatWriteWithoutContextReplacedEvenIfClocksAreWrong() {
+        clocksAreRight = false;
+        change(1, PUT);
+        put(2, CausalPast.EMPTY, CausalPast.EMPTY);
+        put(3, null, CausalPast.EMPTY);
+
         assertEquals(1, breaches(1));
     }
 
