@@ -58,10 +58,7 @@ final class HiddenRowsPathTest {
         awaitReply("1", "KV.ONCE", "id", "DEL", "locks:once");
         await("SCRIPT LOAD", () -> nodes.ask(1, "SCRIPT", "LOAD", "return 1").startsWith("\""));
         await("the replicas agree", () -> verify().exitCode() == 0);
-        nodes.stop(3);
-        for (Key key : List.of(Key.of("locks:fenced"), Key.of("locks:once"), HiddenKeys.KEYLESS)) {
-            StoredRowEdits.spoil(nodes.data(3), key, null);
-        }
+        StoredRowEdits.stopAndSpoil(nodes, 3, null, Key.of("locks:fenced"), Key.of("locks:once"), HiddenKeys.KEYLESS);
         nodes.start(3);
         nodes.awaitInTouch(1, 2, 3);
         OperatedNodes.Ended ended = Await.awaitValue(

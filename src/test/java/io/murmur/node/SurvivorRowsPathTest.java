@@ -41,8 +41,8 @@ final class SurvivorRowsPathTest {
         await(
                 "the replicas agree",
                 () -> nodes.run(new VerifyCommand(Map.of()), 1, "").exitCode() == 0);
-        nodes.stop(1, 2, 3);
-        StoredRowEdits.spoil(nodes.data(1), Key.of("key"), "wrong");
+        StoredRowEdits.stopAndSpoil(nodes, 1, "wrong", Key.of("key"));
+        nodes.stop(2, 3);
     }
 
     private String awaitReport(String names) throws Exception {

@@ -124,13 +124,12 @@ final class Runs {
             return false;
         }
         RunPlan write = plan.write();
-        boolean skipsRead = write != null
+        if (write != null
                 && operation instanceof ClientOperation.Put put
-                && !settings.mustReadFirst(put, write.target(), write.level());
-        join(
-                new RunKey(ticket, operation, element, skipsRead ? write : plan, requests.nextCorrelation(), now),
-                turn,
-                now);
+                && !settings.mustReadFirst(put, write.target(), write.level())) {
+            plan = write;
+        }
+        join(new RunKey(ticket, operation, element, plan, requests.nextCorrelation(), now), turn, now);
         return true;
     }
 

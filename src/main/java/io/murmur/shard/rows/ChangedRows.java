@@ -41,6 +41,7 @@ final class ChangedRows implements StoredRows.ChangeSource {
     /// The keys that were given a row with pages, which is the row of a large collection or string.
     private final Set<Key> keysWithPages = new HashSet<>();
     /// Keeps the compiler from dropping the reads of [#prefetch].
+    @SuppressWarnings("UnusedVariable") // Writing it is enough.
     private long prefetchedSum;
 
     ChangedRows(RowCache cache, int owner) {
