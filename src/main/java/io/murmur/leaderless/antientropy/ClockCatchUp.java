@@ -297,7 +297,8 @@ public final class ClockCatchUp implements ExchangePhase {
                 context.requests().fail("the peer sent an object that was not asked for");
                 return;
             }
-            if (!fetched.object().isKnown()) {
+            // A head that has rows after it is never left out. If it is absent, it was purged before these rows.
+            if (group.size() == 1 && !fetched.object().isKnown()) {
                 // The object did not fit into the page, and was not fetched in pieces either.
                 context.stores().markIncomplete(fetched.partition());
                 continue;

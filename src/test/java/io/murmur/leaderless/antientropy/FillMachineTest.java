@@ -9,34 +9,47 @@ import io.murmur.cluster.ring.Move;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.TestCluster;
+import io.murmur.leaderless.antientropy.message.KeyedObject;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.value.OperationBounds;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.ByteRate;
+import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Output;
 import io.murmur.machine.RecordedOutputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 import io.murmur.machine.dialogue.DialogueTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/// Tests how many replicas a node must catch up with before a move continues.
+/// Tests what a node must fetch, and from how many replicas, before a move continues.
 class FillMachineTest {
 
     private static final NodeId A = new NodeId(0xA);
     private static final NodeId B = new NodeId(0xB);
     private static final NodeId C = new NodeId(0xC);
+    private static final KeyedObject ABSENT_KEY = new KeyedObject(0, Key.of("hash"), StoredObject.ABSENT);
+
+    private final Map<Key, StoredObject> mergedRows = new TreeMap<>();
 
     /// Three replicas become two. A write that B and C have acknowledged would be left on B alone.
     @Test
@@ -66,21 +79,55 @@ class FillMachineTest {
         assertEquals(Map.of(0, 3L), machine.caughtUp());
     }
 
+    /// The head of a deleted collection can be purged before a row that holds only a removal. Nothing is purged during
+    /// a move, so the move cannot wait for that row to go.
+    @Test
+    void copiesRowWhoseHeadWasPurged() {
+        var removal = new Sibling(new Dot(new ActorId(B, 1), 1), 1, new OperationId(1, 1), null);
+        var row = new KeyedObject(
+                0,
+                ElementRows.keyOf(ABSENT_KEY.key(), Value.of("field")),
+                StoredObject.of(VersionVector.of(removal.dot()), List.of(removal)));
+        FillMachine machine = machine(2, Safeguards.ALL);
+
+        run(machine, new FillMachine.Input.Ticked(0, false), joining(), List.of(ABSENT_KEY, row));
+
+        assertEquals(Map.of(0, 3L), machine.caughtUp());
+        assertEquals(Map.of(row.key(), row.object()), mergedRows);
+    }
+
+    @Test
+    void doesNotCatchUpWithoutObjectThatWasLeftOutOfPage() {
+        FillMachine machine = machine(2, Safeguards.ALL);
+
+        run(machine, new FillMachine.Input.Ticked(0, false), joining(), List.of(ABSENT_KEY));
+
+        assertEquals(Map.of(), machine.caughtUp());
+    }
+
     /// Runs the machine, and replies to all its requests as an empty node would.
-    private static void run(FillMachine machine, FillMachine.Input input, ClusterState cluster) {
+    private void run(FillMachine machine, FillMachine.Input input, ClusterState cluster) {
+        run(machine, input, cluster, List.of());
+    }
+
+    /// @param page the objects that a peer sends
+    private void run(FillMachine machine, FillMachine.Input input, ClusterState cluster, List<KeyedObject> page) {
         RecordedOutputs<ExchangeNotice> out = new RecordedOutputs<>();
         machine.on(input, cluster, new Now(0, 0), out);
         for (Output<ExchangeNotice> output : out.drain()) {
             if (output instanceof Output.Send<ExchangeNotice>(var to, SyncRequest request, _)) {
-                run(machine, new FillMachine.Input.Answered(to, replyTo(request)), cluster);
+                run(machine, new FillMachine.Input.Answered(to, replyTo(request, page)), cluster, page);
             } else if (output instanceof Output.Send<ExchangeNotice>(_, ReplicaRequest request, _)) {
+                if (request instanceof ReplicaRequest.MergeRows merge) {
+                    mergedRows.putAll(merge.delta().rows());
+                }
                 var stored = new ReplicaReply.Stored(request.routing().correlation(), StoredObject.ABSENT);
-                run(machine, new FillMachine.Input.Stored(stored), cluster);
+                run(machine, new FillMachine.Input.Stored(stored), cluster, page);
             }
         }
     }
 
-    private static SyncReply replyTo(SyncRequest request) {
+    private static SyncReply replyTo(SyncRequest request, List<KeyedObject> page) {
         long correlation = request.correlation();
         if (request instanceof SyncRequest.ShowClocks) {
             return new SyncReply.ClocksShown(correlation, List.of(new ReplicaClock(0, 3, 0, 0, new PartitionClock())));
@@ -88,7 +135,12 @@ class FillMachineTest {
         return request instanceof SyncRequest.ShowOperations
                 ? new SyncReply.OperationsShown(correlation, List.of(OperationBounds.NONE))
                 : new SyncReply.MissingSent(
-                        correlation, List.of(), List.of(new SyncReply.Looked(0, 0, new PartitionClock(), true, true)));
+                        correlation, page, List.of(new SyncReply.Looked(0, 0, new PartitionClock(), true, true)));
+    }
+
+    private static ClusterState joining() {
+        var copying = new PartitionMap.ReplicaSet(3, List.of(B, C), new Move(Move.Stage.COPYING, 3, A, null));
+        return TestCluster.of(A, new PartitionMap(3, new Partitions(1), List.of(copying)), _ -> true);
     }
 
     private static ClusterState inJointStage(Predicate<NodeId> isReachable) {
