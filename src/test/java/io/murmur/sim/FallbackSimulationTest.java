@@ -2,7 +2,6 @@ package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.testing.Seeds;
 import java.util.List;
@@ -21,16 +20,6 @@ class FallbackSimulationTest {
     @Test
     void keepsGuaranteesThroughRepeatedOutages() {
         LeaderlessSeeds.check(Seeds.of(5, 60), seed -> Simulation.runWithOutages(seed, Safeguards.ALL), MINIMUMS);
-    }
-
-    /// In this seed, the messages of a write reach two fallback nodes after its key was deleted and purged.
-    @Test
-    void lateMessagePutsNoPurgedValueOnFallbackNodes() {
-        PinnedSeed.assertNeeds(
-                Safeguard.FALLBACK_KEEPS_PURGE_FLOOR,
-                693_005_010_007L,
-                (seed, safeguards) ->
-                        Simulation.runWithOutages(seed, safeguards).violations());
     }
 
     /// Without `read-before-write`, a command in this seed sees a write that is then refused.

@@ -60,6 +60,18 @@ public final class ScriptedCluster {
 
     public ScriptedCluster(World world, Shape shape, Safeguards safeguards) {
         this(world, shape, safeguards, null);
+        startAll();
+    }
+
+    /// Starts a cluster with a sloppy namespace and two more nodes, which are the fallback nodes of a key.
+    static ScriptedCluster sloppy(World world, Safeguards safeguards) {
+        var shape = new Shape(false, ConflictRule.SIBLINGS, false, false, false);
+        var cluster = new ScriptedCluster(world, shape, safeguards, null, /* isSloppy= */ true);
+        cluster.startAll();
+        return cluster;
+    }
+
+    private void startAll() {
         nodes.forEach(SimNode::start);
         pass(DETECTION_MILLIS);
     }
@@ -72,11 +84,17 @@ public final class ScriptedCluster {
 
     /// Creates the nodes without starting them.
     ScriptedCluster(World world, Shape shape, Safeguards safeguards, @Nullable Region region) {
+        this(world, shape, safeguards, region, /* isSloppy= */ false);
+    }
+
+    private ScriptedCluster(
+            World world, Shape shape, Safeguards safeguards, @Nullable Region region, boolean isSloppy) {
         this.world = world;
         this.shape = shape;
         SplittableRandom random = world.stream();
-        int partitions = 1 + random.nextInt(2);
-        Options options = optionsOf(shape, region == null ? partitions : region.partitions(), random);
+        // Only a node that holds some replica can be a fallback node.
+        int partitions = isSloppy ? 2 : 1 + random.nextInt(2);
+        Options options = optionsOf(shape, isSloppy, region == null ? partitions : region.partitions(), random);
         SimCluster unlimited = SimCluster.draw(world, options, safeguards, true).executing();
         SimCluster fixed = region != null && region.evicts() ? unlimited.evicting() : unlimited;
         this.network = new SimNetwork(
@@ -110,10 +128,10 @@ public final class ScriptedCluster {
         return network;
     }
 
-    private static Options optionsOf(Shape shape, int partitions, SplittableRandom random) {
+    private static Options optionsOf(Shape shape, boolean isSloppy, int partitions, SplittableRandom random) {
         int quorum = shape.isPassive() ? 1 : 2;
         return new Options(
-                /* nodes= */ shape.moves() ? REPLICAS + 2 : REPLICAS,
+                /* nodes= */ shape.moves() || isSloppy ? REPLICAS + 2 : REPLICAS,
                 REPLICAS,
                 quorum,
                 quorum,
@@ -149,7 +167,7 @@ public final class ScriptedCluster {
                 /* sessions= */ false,
                 /* addsToHyperLogLogs= */ false,
                 /* corruptRows= */ 0,
-                /* sloppy= */ false,
+                isSloppy,
                 random.nextInt(4) == 0 ? ReadRepair.OFF : ReadRepair.BLOCKING,
                 /* sendsChanges= */ !shape.isPassive() && random.nextInt(3) == 0,
                 /* addsToElements= */ false,

@@ -9,6 +9,7 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.sim.SimWire.Arriving;
 import io.murmur.sim.check.Conditions;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -40,6 +41,8 @@ final class SimNetwork {
     private int hidingNode = -1;
     private boolean dropsRepair;
     private BiPredicate<Integer, Message> isLost = (_, _) -> false;
+    private BiPredicate<Integer, Message> isHeld = (_, _) -> false;
+    private final List<Runnable> held = new ArrayList<>();
 
     SimNetwork(World world, Options options, Conditions conditions, Receiver receiver) {
         this.conditions = conditions;
@@ -73,6 +76,10 @@ final class SimNetwork {
         Arriving arriving = envelope.message() instanceof SimPeers.Heartbeat
                 ? new Arriving(envelope, waitsMillis)
                 : wire.through(envelope, waitsMillis);
+        if (isHeld.test(to, envelope.message())) {
+            held.add(() -> receiver.receive(to, arriving.envelope(), arriving.waitsMillis()));
+            return;
+        }
         deliver(from, to, arriving);
         if (hasFaults && chance(options.duplicatePercent())) {
             deliver(from, to, arriving);
@@ -147,6 +154,19 @@ final class SimNetwork {
     /// Loses the messages that `rule` selects by their receiver and content.
     void lose(BiPredicate<Integer, Message> rule) {
         isLost = rule;
+    }
+
+    /// Holds back the messages that `rule` selects by their receiver and content, until [#deliverHeld].
+    void hold(BiPredicate<Integer, Message> rule) {
+        isHeld = rule;
+    }
+
+    /// Delivers the held messages at once, and returns their number.
+    int deliverHeld() {
+        List<Runnable> arrivals = List.copyOf(held);
+        held.clear();
+        arrivals.forEach(Runnable::run);
+        return arrivals.size();
     }
 
     private interface Link {

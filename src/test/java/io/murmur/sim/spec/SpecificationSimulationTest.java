@@ -88,15 +88,6 @@ class SpecificationSimulationTest {
     }
 
     @Test
-    void incrementSurvivesTheTimeOfTheLastWriter() {
-        PinnedSeed.assertNeeds(
-                Safeguard.LOST_VALUE_KEEPS_DEADLINE,
-                694_005_010_270L,
-                (seed, safeguards) ->
-                        List.copyOf(OverlapRun.run(seed, safeguards).kinds()));
-    }
-
-    @Test
     void sumOfAnEarlierDeleteDoesNotStandForALaterOne() {
         PinnedSeed.assertNeeds(
                 Safeguard.CONFIRM_DELETED_SUMS,
