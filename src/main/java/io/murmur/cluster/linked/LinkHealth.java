@@ -50,12 +50,7 @@ public record LinkHealth(
     }
 
     private boolean isUsable() {
-        return peer != null
-                && failure == null
-                && objection == null
-                && !own.hasGoneBack()
-                && !admission.hasGoneBack()
-                && admission.refused().isEmpty();
+        return peer != null && failure == null && objection == null && !own.hasGoneBack() && !admission.refusesRegion();
     }
 
     public boolean isUp() {
@@ -95,7 +90,8 @@ public record LinkHealth(
                 admission.refused().stream()
                         .map(node -> node.state().processId())
                         .toList(),
-                failure);
+                failure,
+                admission.refusesRegion());
     }
 
     /// Returns why the link is down on this node, or null if it is up.
@@ -105,14 +101,11 @@ public record LinkHealth(
         } else if (objection != null && failure == null) {
             boolean hasRecovered = LinkRules.hasGoneBack(own) || (peer != null && LinkRules.hasGoneBack(peer));
             return LinkFault.ofRegions(hasRecovered ? Cause.WENT_BACK : Cause.SETTINGS, objection);
-        } else if (own.hasGoneBack()
-                || heartbeats.stream()
-                        .anyMatch(heartbeat -> !heartbeat.refused().isEmpty())) {
+        } else if (own.hasGoneBack() || heartbeats.stream().anyMatch(RegionHeartbeat::refusesRegion)) {
             return LinkFault.ofRegions(
                     Cause.WENT_BACK,
                     "this region has " + LOST_WRITES + ". Run murmur rebuild-region --from " + link.name() + " here");
-        } else if (peer != null
-                && (admission.hasGoneBack() || !admission.refused().isEmpty())) {
+        } else if (peer != null && admission.refusesRegion()) {
             Link back = peer.links().to(own.cluster());
             return LinkFault.ofRegions(
                     Cause.WENT_BACK,

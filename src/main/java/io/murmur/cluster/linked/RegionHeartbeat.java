@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// @param refused the boot numbers of the processes of the receiving cluster that serve although they have lost writes
 /// @param failure why the sender cannot connect to the receiving cluster, or null. Such a heartbeat can only arrive as
 ///     the reply to another one
+/// @param refusesRegion whether the sender refuses the receiving cluster for lost writes. `refused` is empty if the
+///     sender knows that only from one of that cluster's members
 public record RegionHeartbeat(
         ClusterId cluster,
         Introduction sender,
@@ -28,7 +30,8 @@ public record RegionHeartbeat(
         boolean hasGoneBack,
         List<Admitted> admitted,
         List<Long> refused,
-        @Nullable Failure failure) {
+        @Nullable Failure failure,
+        boolean refusesRegion) {
 
     /// A process whose messages the sender accepts.
     ///
@@ -71,6 +74,7 @@ public record RegionHeartbeat(
             out.bytes(failure.cause().name().getBytes(StandardCharsets.UTF_8))
                     .bytes(failure.text().getBytes(StandardCharsets.UTF_8));
         }
+        out.u8(refusesRegion ? 1 : 0);
         return out.toByteArray();
     }
 
@@ -86,7 +90,8 @@ public record RegionHeartbeat(
                 in.count(1) == 1,
                 ClusterFormat.readAll(in, _ -> new Admitted(new NodeId(in.i64()), in.i64(), in.count(1) == 1)),
                 ClusterFormat.readAll(in, BytesReader::i64),
-                readFailure(in));
+                readFailure(in),
+                in.count(1) == 1);
     }
 
     private static @Nullable Failure readFailure(BytesReader in) {

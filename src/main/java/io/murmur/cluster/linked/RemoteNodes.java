@@ -48,7 +48,12 @@ final class RemoteNodes {
     /// @param admitted the latest heartbeat of each admitted process
     /// @param refused the serving members that have lost writes
     /// @param hasGoneBack whether a member says that its region has lost writes
-    record Admission(SortedMap<NodeId, RegionHeartbeat> admitted, List<Greeting.Node> refused, boolean hasGoneBack) {}
+    record Admission(SortedMap<NodeId, RegionHeartbeat> admitted, List<Greeting.Node> refused, boolean hasGoneBack) {
+
+        boolean refusesRegion() {
+            return hasGoneBack || !refused.isEmpty();
+        }
+    }
 
     private record Arrival(RegionHeartbeat heartbeat, Now last) {}
 

@@ -312,6 +312,27 @@ final class LinkViewTest {
         assertEquals(List.of(true, true, true), east.areUp());
     }
 
+    /// Only a third region has seen the lost write of one node, so east refuses west on that node's word alone.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void allNodesLearnWhyIfOnlyOneKnowsThatItsRegionWentBack(int index) {
+        link(3, 3);
+        Node informed = west.nodes.get(index);
+        Node witness = east.nodes.getFirst().copy(east);
+        witness.view.onProgress(informed.id, informed.boot, informed.progress + 1);
+        west.nodes.forEach(Node::restart);
+        step(east, west);
+
+        // A copy of a node of east stands for the third region. It is heard only once.
+        witness.view.onHeartbeat(informed.heartbeat(), now());
+        witness.greet(west);
+        settle(east, west);
+
+        west.nodes.forEach(node -> assertEquals(node.equals(informed), node.view.hasGoneBack()));
+        east.nodes.forEach(node -> assertFault(Direction.BOTH, Cause.WENT_BACK, "--from east there", node));
+        west.nodes.forEach(node -> assertFault(Direction.BOTH, Cause.WENT_BACK, "--from east here", node));
+    }
+
     @Test
     void regionThatWentBackToAnEarlierEpochLearnsWhy() {
         link(1, 1);

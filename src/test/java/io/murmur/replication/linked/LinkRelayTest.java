@@ -52,7 +52,7 @@ final class LinkRelayTest {
     private static RegionHeartbeat heartbeatOf(ClusterId cluster) {
         var sender = new Introduction("n1", new NodeId(21), 1, 1);
         var progress = new OwnProgress(DataDirectoryStarts.NONE, 10, true);
-        return new RegionHeartbeat(cluster, sender, progress, false, List.of(), List.of(), null);
+        return new RegionHeartbeat(cluster, sender, progress, false, List.of(), List.of(), null, false);
     }
 
     /// The other members may have the greeting, or a later epoch that links the sender.
