@@ -13,12 +13,12 @@ import io.murmur.storage.rows.StoredRows;
 import io.murmur.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Changes the rows of Raft and Paxos groups in the data directory of a stopped node, as a bug would.
@@ -53,17 +53,11 @@ final class StoredRowEdits {
     }
 
     private static boolean hasStored(Path data, Key... keys) throws IOException {
-        Set<Key> missing = new HashSet<>(List.of(keys));
         try (StoredRows rows = open(data)) {
-            for (int number = 0; number < GROUPS_MAX; number++) {
-                for (Key key : keys) {
-                    if (rows.find(new GroupId(number), key) != null) {
-                        missing.remove(key);
-                    }
-                }
-            }
+            return Stream.of(keys)
+                    .allMatch(key -> IntStream.range(0, GROUPS_MAX)
+                            .anyMatch(number -> rows.find(new GroupId(number), key) != null));
         }
-        return missing.isEmpty();
     }
 
     /// Replaces the row of a key in each group that has one.
