@@ -163,13 +163,22 @@ record SimCluster(
     /// Returns the namespaces of an epoch. If the epoch has one more replica, the write quorum grows by one.
     Namespaces namespacesIn(FormedCluster formed) {
         FormedCluster.Rules next = formed.nextRules();
-        int more = Math.max(formed.rules().replicas(), next == null ? 0 : next.replicas()) - options.replicas();
-        var grown = new Namespaces(
+        int before = formed.rules().replicas();
+        if (next == null) {
+            return namespacesWith(before);
+        }
+        int after = next.replicas();
+        return namespacesWith(Math.max(before, after))
+                .whileChanging(null, namespacesWith(before), before, namespacesWith(after), after);
+    }
+
+    private Namespaces namespacesWith(int replicas) {
+        int more = replicas - options.replicas();
+        return new Namespaces(
                 copyOf(namespaces.defaultNamespace().name(), more),
                 namespaces.named().stream()
                         .map(named -> copyOf(named.name(), more))
                         .toList());
-        return next == null ? grown : grown.whileChanging(null);
     }
 
     /// Returns a namespace with the settings of the default namespace, and a write quorum that is larger by `more`.

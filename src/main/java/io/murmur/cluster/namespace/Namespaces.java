@@ -3,6 +3,7 @@ package io.murmur.cluster.namespace;
 import io.murmur.capacity.Evictable;
 import io.murmur.capacity.SizeLimit;
 import io.murmur.machine.Key;
+import io.murmur.machine.dialogue.Quorums;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +31,10 @@ public final class Namespaces implements NamespaceSource {
     private final String reserved;
     private final List<SizeLimit> databaseLimits;
 
+    /// The greater result of [#witnessesOf] under the old and the new rules of a running plan, in the order of
+    /// [#all]. Empty if these rules are not known.
+    private final List<Integer> planWitnesses;
+
     /// Creates the set of namespaces.
     ///
     /// @param defaultNamespace the default namespace
@@ -42,7 +47,8 @@ public final class Namespaces implements NamespaceSource {
                 IntStream.rangeClosed(0, named.size()).boxed().toList(),
                 false,
                 null,
-                Collections.nCopies(Key.DATABASES, SizeLimit.NONE));
+                Collections.nCopies(Key.DATABASES, SizeLimit.NONE),
+                List.of());
     }
 
     private Namespaces(
@@ -52,7 +58,9 @@ public final class Namespaces implements NamespaceSource {
             List<Integer> homeIndexes,
             boolean isChanging,
             @Nullable String reserved,
-            List<SizeLimit> databaseLimits) {
+            List<SizeLimit> databaseLimits,
+            List<Integer> planWitnesses) {
+        this.planWitnesses = List.copyOf(planWitnesses);
         this.databaseLimits = List.copyOf(databaseLimits);
         this.isChanging = isChanging;
         this.groupRanges = List.copyOf(groupRanges);
@@ -80,7 +88,19 @@ public final class Namespaces implements NamespaceSource {
     /// @param reserved a namespace that is being added or removed, or changes its protocol, so that its keys
     ///     must not be used; null if there is none
     public Namespaces whileChanging(@Nullable String reserved) {
-        return new Namespaces(defaultNamespace, named, groupRanges, homeIndexes, true, reserved, databaseLimits);
+        return new Namespaces(
+                defaultNamespace, named, groupRanges, homeIndexes, true, reserved, databaseLimits, List.of());
+    }
+
+    /// Like [#whileChanging(String)], for a plan that replaces the namespaces `before` by `after`.
+    public Namespaces whileChanging(
+            @Nullable String reserved, Namespaces before, int replicasBefore, Namespaces after, int replicasAfter) {
+        List<Integer> witnesses = all.stream()
+                .map(Namespace::name)
+                .map(name -> Math.max(before.witnessesOf(name, replicasBefore), after.witnessesOf(name, replicasAfter)))
+                .toList();
+        return new Namespaces(
+                defaultNamespace, named, groupRanges, homeIndexes, true, reserved, databaseLimits, witnesses);
     }
 
     /// Returns a copy with other numbers for the Raft groups.
@@ -88,7 +108,7 @@ public final class Namespaces implements NamespaceSource {
     /// @param ranges the range of each namespace (see [#groupRangeAt]), in the order of [#all]
     /// @param homes the home index of each namespace (see [#homeIndexAt]), in the same order
     public Namespaces withGroupNumbers(List<Integer> ranges, List<Integer> homes) {
-        return new Namespaces(defaultNamespace, named, ranges, homes, false, null, databaseLimits);
+        return new Namespaces(defaultNamespace, named, ranges, homes, false, null, databaseLimits, List.of());
     }
 
     /// Returns a copy with other limits for the numbered databases.
@@ -96,7 +116,14 @@ public final class Namespaces implements NamespaceSource {
     /// @param limits the limit of each database, in the order of their numbers
     public Namespaces withDatabaseLimits(List<SizeLimit> limits) {
         return new Namespaces(
-                defaultNamespace, named, groupRanges, homeIndexes, isChanging, hasReserved() ? reserved : null, limits);
+                defaultNamespace,
+                named,
+                groupRanges,
+                homeIndexes,
+                isChanging,
+                hasReserved() ? reserved : null,
+                limits,
+                planWitnesses);
     }
 
     /// Returns which keys of a namespace in a database may be evicted, by either of their limits.
@@ -167,9 +194,23 @@ public final class Namespaces implements NamespaceSource {
                 all.stream().mapToInt(Namespace::readQuorum).min().orElse(1));
     }
 
-    /// Like [#quorumMin], for one namespace.
-    public int quorumMinOf(Namespace namespace) {
-        return isChanging ? 1 : Math.min(namespace.writeQuorum(), namespace.readQuorum());
+    /// Returns how many of a partition's replicas together know every operation of a namespace that was
+    /// acknowledged or read, or 0 if there is no such namespace.
+    ///
+    /// At most N - min(W, R) replicas lack such an operation. Moves do not raise that number, because a node that
+    /// joins copies the operation ids. But they need not lower it either, because the nodes that leave may be those
+    /// that knew the operation. So while a plan runs, the old and the new rules both count, each with its own N.
+    /// The new rules count because an abort swaps the two.
+    public int witnessesOf(String name, int replicas) {
+        int index = all.stream().map(Namespace::name).toList().indexOf(name);
+        if (index < 0) {
+            return 0;
+        } else if (isChanging) {
+            return planWitnesses.isEmpty() ? replicas : Math.min(replicas, planWitnesses.get(index));
+        }
+        Namespace namespace = all.get(index);
+        int quorum = Math.min(namespace.writeQuorum(), namespace.readQuorum());
+        return Quorums.intersecting(replicas, Math.min(replicas, quorum));
     }
 
     public Namespace defaultNamespace() {

@@ -55,10 +55,10 @@ public final class ClusterRules {
         if (next == null) {
             return current;
         }
-        List<Namespace> planned = read(next).all();
+        Namespaces planned = read(next);
         List<Namespace> merged = new ArrayList<>();
         for (Namespace namespace : current.all()) {
-            Namespace plannedNamespace = planned.stream()
+            Namespace plannedNamespace = planned.all().stream()
                     .filter(other -> other.name().equals(namespace.name()))
                     .findFirst()
                     .orElse(namespace);
@@ -81,7 +81,8 @@ public final class ClusterRules {
         return new GroupNumbering(formed.rules().settings())
                 .applyTo(new Namespaces(merged.getFirst(), merged.subList(1, merged.size())))
                 .withDatabaseLimits(current.databaseLimits())
-                .whileChanging(formed.reservedNamespace());
+                .whileChanging(
+                        formed.reservedNamespace(), current, formed.rules().replicas(), planned, next.replicas());
     }
 
     /// Returns the namespaces and the limits of the databases.

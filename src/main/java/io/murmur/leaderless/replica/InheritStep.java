@@ -16,7 +16,6 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
-import io.murmur.machine.dialogue.Quorums;
 import java.util.List;
 
 /// Decides what a replica that takes the place of another one knows about earlier operations. It must not deny an
@@ -46,7 +45,7 @@ final class InheritStep {
             record(new ReplicaEvent.OperationsInherited(partition, request.bounds()));
             Namespaces current = namespaces.current();
             for (Namespace namespace : current.all()) {
-                if (!hasEnoughSources(request, current.quorumMinOf(namespace))) {
+                if (!hasEnoughSources(request, current, namespace)) {
                     var estimate = new OperationBounds(0, List.of(OperationId.ofNamespace(namespace.name(), present)));
                     record(new ReplicaEvent.OperationsInherited(partition, estimate));
                 }
@@ -58,7 +57,7 @@ final class InheritStep {
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
-    private boolean hasEnoughSources(ReplicaRequest.Inherit request, int quorumMin) {
+    private boolean hasEnoughSources(ReplicaRequest.Inherit request, Namespaces current, Namespace namespace) {
         ClusterState cluster = batch.cluster();
         List<NodeId> replicas =
                 cluster.replicasOf(request.routing().partition()).nodes();
@@ -66,8 +65,7 @@ final class InheritStep {
         long intact = replicas.stream()
                 .filter(node -> node.equals(cluster.self()) ? !hasLostIds : !cluster.isLost(node))
                 .count();
-        int quorum = Math.min(replicas.size(), quorumMin);
-        return Math.min(request.sources(), intact) >= Quorums.intersecting(replicas.size(), quorum);
+        return Math.min(request.sources(), intact) >= current.witnessesOf(namespace.name(), replicas.size());
     }
 
     /// Records that this replica has copied the data of the other replicas. The ids in its window may stem from a time

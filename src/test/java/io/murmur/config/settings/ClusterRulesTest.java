@@ -117,6 +117,26 @@ final class ClusterRulesTest {
         assertEquals(quorums(five), quorums(five, rules));
     }
 
+    @Test
+    void countsWitnessesByTheOldAndTheNewRules() throws BadSettings {
+        assertEquals(2, inForce(rules, rules).witnessesOf("default", 3));
+        Rules weak = with("default", "write-quorum=1", "read-quorum=3");
+        assertEquals(3, inForce(rules, weak).witnessesOf("default", 3));
+        assertEquals(3, inForce(weak, rules).witnessesOf("default", 3));
+        assertEquals(2, inForce(rules, with("accounts", "protocol=raft")).witnessesOf("default", 3));
+        assertEquals(2, inForce(rules, ClusterRules.withReplicas(rules, "4")).witnessesOf("default", 3));
+        assertEquals(3, inForce(rules, ClusterRules.withReplicas(rules, "4")).witnessesOf("cache", 3));
+    }
+
+    /// Two of the three replicas that had a write may have left. The plan back after an abort looks like a growth.
+    @Test
+    void needsAllWitnessesThatRemainOfFiveReplicas() throws BadSettings {
+        Rules five = ClusterRules.withReplicas(rules, "5");
+        assertEquals(3, inForce(five, rules).witnessesOf("default", 3));
+        assertEquals(3, inForce(rules, five).witnessesOf("default", 3));
+        assertEquals(3, inForce(five, rules).witnessesOf("default", 5));
+    }
+
     /// The partitions of `raft` namespaces are numbered in this order.
     @Test
     void appendsNewNamespaceRegardlessOfName() throws BadSettings {

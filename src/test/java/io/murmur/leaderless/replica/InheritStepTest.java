@@ -101,6 +101,26 @@ class InheritStepTest {
     }
 
     @Test
+    void doesNotUseTheTimeMerelyBecauseAPlanRuns() {
+        refillDuringChange(2, 3);
+        assertEquals(Memory.NEVER, memoryOf("last:k", BEHIND));
+        assertEquals(Memory.FORGOTTEN, memoryOf("passive:k", BEHIND));
+    }
+
+    @Test
+    void usesTheTimeIfTheOnlyOtherWitnessMayHaveLeft() {
+        refillDuringChange(4, 3);
+        assertEquals(Memory.FORGOTTEN, memoryOf("last:k", BEHIND));
+    }
+
+    /// Refills one of three replicas from the two others, while a plan changes N.
+    private void refillDuringChange(int before, int after) {
+        lane.sharesWith(new NodeId(0xB), new NodeId(0xC));
+        lane.changesReplicas(before, after);
+        lane.handle(new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 2));
+    }
+
+    @Test
     void usesTheTimeDuringAnUpgrade() {
         lane.lacks(Feature.OPERATION_COPIES);
         var decision =

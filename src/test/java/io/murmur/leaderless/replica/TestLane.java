@@ -163,6 +163,11 @@ final class TestLane {
         return disk.rows().getOrDefault(Key.of(key), StoredObject.ABSENT);
     }
 
+    /// Begins a plan that changes N, and keeps the quorums.
+    void changesReplicas(int before, int after) {
+        namespaces = namespaces.whileChanging(null, namespaces, before, namespaces, after);
+    }
+
     /// Adds other nodes as replicas of both partitions, and ends the change of the namespaces.
     void sharesWith(NodeId second, NodeId third) {
         namespaces = new Namespaces(NAMESPACES.defaultNamespace(), NAMESPACES.named());
