@@ -39,11 +39,17 @@ final class OneKey {
 
     /// Executes a write that takes the general route from the start.
     static ExecutedKey execute(TestLane at, Mutation mutation) {
-        return execute(at, mutation, at.operation(), null);
+        return execute(at, mutation, at.operation(), null).keys().getFirst();
     }
 
     /// Completes a write on the general route, after another replica has reported what it knows.
     static ExecutedKey complete(
+            TestLane at, Mutation mutation, ReplicaReply.EventCreated created, StoredObject reported) {
+        return completed(at, mutation, created, reported).keys().getFirst();
+    }
+
+    /// Works like [#complete], but returns the whole reply.
+    static ReplicaReply.Executed completed(
             TestLane at, Mutation mutation, ReplicaReply.EventCreated created, StoredObject reported) {
         if (!reported.siblings().isEmpty()) {
             at.handle(at.merge("k", reported));
@@ -57,15 +63,13 @@ final class OneKey {
                 new FirstRound(created.applied(), created.before(), created.object(), reported, created.wallMillis()));
     }
 
-    private static ExecutedKey execute(
+    private static ReplicaReply.Executed execute(
             TestLane at, Mutation mutation, OperationId operation, @Nullable FirstRound first) {
         var decision = at.handle(
                 new ReplicaRequest.ExecuteWrite(at.routing(), Key.of("k"), mutation, null, operation, first, false));
         return assertInstanceOf(
-                        ReplicaReply.Executed.class,
-                        TestLane.replies(decision.afterDurable()).getFirst())
-                .keys()
-                .getFirst();
+                ReplicaReply.Executed.class,
+                TestLane.replies(decision.afterDurable()).getFirst());
     }
 
     /// Asserts that the lane creates no event, and sends the write to the general route.

@@ -73,15 +73,34 @@ public record FirstRound(
         Dot first = applied.getFirst();
         StoredObject merged = merge.merge(written, reported);
         List<Sibling> siblings = new ArrayList<>(merged.siblings());
-        siblings.removeIf(
-                sibling -> sibling.isWrittenBy(first.actor()) && sibling.dot().counter() >= first.counter());
+        // If a later write has replaced this increment, the number from before it is lost, and the totals include the
+        // increment itself. That write overlaps this one, so start from the value that it has left.
+        boolean isOvertaken = isReplacedIncrement(merged);
+        siblings.removeIf(sibling -> sibling.isWrittenBy(first.actor())
+                && sibling.dot().counter() >= first.counter()
+                && !(isOvertaken && isValueOfSameTarget(sibling)));
         boolean wasReplaced = siblings.stream()
                 .anyMatch(sibling -> (sibling.isPlainValue() || sibling.isDelete())
                         && !local.context().covers(sibling.dot()));
         local.siblings().stream()
                 .filter(sibling -> !written.holds(sibling.dot()) && (!wasReplaced || isContinued(sibling, merged)))
+                .filter(sibling -> !(isOvertaken && isContinued(sibling, written)))
                 .forEach(siblings::add);
         return sorted(merged, siblings);
+    }
+
+    /// Returns whether this write is an increment that no longer counts in `merged`.
+    private boolean isReplacedIncrement(StoredObject merged) {
+        Sibling sum = written.find(applied.getFirst());
+        return sum != null
+                && sum.part() instanceof RunningTotal
+                && (!isContinued(sum, merged) || merged.superseded().hasSuperseded(sum, sum.dot()));
+    }
+
+    /// Returns whether a sibling sets the key or the element that this write increments.
+    private boolean isValueOfSameTarget(Sibling sibling) {
+        return sibling.value() != null
+                && Objects.equals(sibling.element(), firstEvent().element());
     }
 
     private static boolean isContinued(Sibling sum, StoredObject merged) {
