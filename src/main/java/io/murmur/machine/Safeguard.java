@@ -793,6 +793,8 @@ public enum Safeguard {
     CONFIRM_DELETED_SUMS,
     /// A replica keeps the sums that a `RENAME` has read until its delete arrives. Protects: G13.
     HOLD_MOVED_SUMS,
+    /// A replica that is about to leave its partition forwards the reads of a `RENAME`. Protects: G13.
+    HOLD_SUMS_AT_STAYING_REPLICA,
     /// A writer does not continue a count that a delete has cut. Protects: later increments count.
     NEW_COUNT_AFTER_DELETE,
     /// The hidden rows of a copy cause no purge of its target. Protects: the target is whole, old or new.

@@ -364,6 +364,7 @@ class ActiveReplicationSimulationTest {
                     TAKE_ONLY_KNOWN_COUNTS,
                     CONFIRM_DELETED_SUMS,
                     HOLD_MOVED_SUMS,
+                    HOLD_SUMS_AT_STAYING_REPLICA,
                     NEW_COUNT_AFTER_DELETE,
                     PURGE_SPARES_COPY,
                     END_FREED_COPY,

@@ -40,7 +40,7 @@ record LaneWork(ClientOperation.OfKey operation, @Nullable FirstRound firstRound
         return switch (operation) {
             case ClientOperation.Execute(var keys, var program, var id) ->
                 new ReplicaRequest.Execute(routing, keys, program, id, waits, null, mayAsk, hasAskedAll);
-            case ClientOperation.Query(var keys, var program, _, _) ->
+            case ClientOperation.Query(var keys, var program, _, _, _) ->
                 new ReplicaRequest.Execute(routing, keys, program, OperationId.NONE, waits, null, mayAsk, hasAskedAll);
             case ClientOperation.Put put ->
                 new ReplicaRequest.ExecuteWrite(

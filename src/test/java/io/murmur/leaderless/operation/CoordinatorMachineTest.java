@@ -13,6 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.Move;
+import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.TestCluster;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
@@ -58,6 +60,7 @@ class CoordinatorMachineTest {
             List.of(TestNamespace.active("one", 1, 1), TestNamespace.passive("passive", 2)));
 
     private final Set<NodeId> reachable = new TreeSet<>(List.of(A, B, C, D));
+    private PartitionMap map = TestCluster.map(70, List.of(C, A, B), List.of(B, C, D));
     private final CoordinatorMachine coordinator =
             new CoordinatorMachine(cluster(), NAMESPACES, OperationHarness.SETTINGS, 5);
     private final RecordedOutputs<Outcome> out = new RecordedOutputs<>();
@@ -66,8 +69,7 @@ class CoordinatorMachineTest {
     private long forwards;
 
     private ClusterState cluster() {
-        return TestCluster.of(
-                A, TestCluster.map(70, List.of(C, A, B), List.of(B, C, D)), node -> reachable.contains(node));
+        return TestCluster.of(A, map, node -> reachable.contains(node));
     }
 
     private PeerMessage.Serial serial() {
@@ -486,6 +488,19 @@ class CoordinatorMachineTest {
             millis += 1000;
             tell(new CoordinatorInput.Ticked());
         }
+    }
+
+    @Test
+    void leavingReplicaForwardsOnlyTheReadsThatHoldSums() {
+        var joint = new PartitionMap.ReplicaSet(1, List.of(C, B, A), new Move(Move.Stage.JOINT, 1, D, A));
+        map = new PartitionMap(
+                map.epoch(), map.partitions(), List.of(joint, map.replicaSets().getLast()));
+        var ofRename = new ClientOperation.Query(List.of(KEY), Value.of("page"), 0, null, true);
+        var ofCopy = new ClientOperation.Query(List.of(KEY), Value.of("page"), 0);
+
+        assertEquals(List.of(C), receivers(submit(ofRename)));
+        assertEquals(List.of(C), receivers(submit(new ClientOperation.InSession(ofRename, VersionVector.EMPTY))));
+        assertEquals(A, receivers(submit(ofCopy)).getFirst());
     }
 
     @Test

@@ -228,7 +228,9 @@ final class Connection {
     /// Reads a key as `RENAME` does. Returns null if the read has failed.
     @Nullable
     Copy copy(int node, Key key) {
-        Outcome outcome = query(node, key, ContentPage.programFor(0, Integer.MAX_VALUE, CausalPast.EMPTY));
+        Value program = ContentPage.programFor(0, Integer.MAX_VALUE, CausalPast.EMPTY);
+        var query = new ClientOperation.Query(List.of(key), program, 0, null, true);
+        Outcome outcome = await(whenDone -> submit(node, query, whenDone));
         if (outcome instanceof Outcome.Read(var object)) {
             return lacksRows(object) ? null : new Copy(viewOf(contentOf(object)), object.past(), false);
         } else if (outcome instanceof Outcome.Executed executed

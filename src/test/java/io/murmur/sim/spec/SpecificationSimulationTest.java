@@ -96,6 +96,16 @@ class SpecificationSimulationTest {
                         List.copyOf(OverlapRun.run(seed, safeguards).kinds()));
     }
 
+    /// In this seed, a `RENAME` reads at a leaving replica, and the joint stage ends before its delete.
+    @Test
+    void sumsOfARenameSurviveAMove() {
+        PinnedSeed.assertNeeds(
+                Safeguard.HOLD_SUMS_AT_STAYING_REPLICA,
+                693_010_900_523L,
+                (seed, safeguards) ->
+                        List.copyOf(OverlapRun.run(seed, safeguards).kinds()));
+    }
+
     @Test
     void targetOfACopyIsAlwaysWhole() {
         check(

@@ -39,6 +39,12 @@ public sealed interface ClientOperation extends Message {
             return false;
         }
 
+        /// Returns whether this is a read of `RENAME` or `MOVE`. Its replica keeps the sums of the counters that it
+        /// reads until the delete arrives (`HeldSums`).
+        default boolean holdsSums() {
+            return false;
+        }
+
         /// Returns this operation as it must be executed after forwarding, which may have delayed it.
         default OfKey afterForwarding() {
             return this;
@@ -130,11 +136,17 @@ public sealed interface ClientOperation extends Message {
     /// @param readQuorum the read quorum R, or 0 to use the namespace's R
     /// @param element if not null, the program reads only this element. The outcome may then be
     ///     [Outcome.LookedUp]. This field is not sent to other nodes
+    /// @param holdsSums see [OfKey#holdsSums]. This field is not sent either
     record Query(
             java.util.List<Key> keys,
             Value program,
             int readQuorum,
-            @Nullable Element element) implements OfKey {
+            @Nullable Element element,
+            boolean holdsSums) implements OfKey {
+
+        public Query(java.util.List<Key> keys, Value program, int readQuorum, @Nullable Element element) {
+            this(keys, program, readQuorum, element, false);
+        }
 
         public Query(java.util.List<Key> keys, Value program, int readQuorum) {
             this(keys, program, readQuorum, null);
@@ -184,6 +196,11 @@ public sealed interface ClientOperation extends Message {
         @Override
         public boolean replyDependsOnOrder() {
             return operation.replyDependsOnOrder();
+        }
+
+        @Override
+        public boolean holdsSums() {
+            return operation.holdsSums();
         }
 
         @Override

@@ -31,10 +31,13 @@ public final class ForwardedOperations {
     ///
     /// - The reply depends on the order of writes. All nodes then send the writes of a key to the same replica.
     /// - This node's replica is about to leave the partition. It forwards all writes, because it could not finish
-    ///   them after it has left.
+    ///   them after it has left. It also forwards the reads that [hold sums][ClientOperation.OfKey#holdsSums],
+    ///   because it may drop these sums before their delete arrives.
     public List<NodeId> preferredNodes(Target target, ClientOperation.OfKey operation, Targets targets) {
         boolean dependsOnOrder = operation.replyDependsOnOrder() && safeguards.has(Safeguard.ORDER_AT_FIRST_REPLICA);
-        return dependsOnOrder || (operation.isWrite() && target.isLeaving())
+        boolean needsStayingReplica = operation.isWrite()
+                || (operation.holdsSums() && safeguards.has(Safeguard.HOLD_SUMS_AT_STAYING_REPLICA));
+        return dependsOnOrder || (needsStayingReplica && target.isLeaving())
                 ? targets.reachableBefore(target)
                 : List.of();
     }

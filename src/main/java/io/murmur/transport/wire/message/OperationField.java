@@ -49,7 +49,7 @@ final class OperationField {
                 Fields.writeValue(program, out);
                 id.writeTo(out);
             }
-            case ClientOperation.Query(var keys, var program, var readQuorum, _) -> {
+            case ClientOperation.Query(var keys, var program, var readQuorum, _, _) -> {
                 Fields.writeKeys(keys, out.u8(QUERY));
                 Fields.writeValue(program, out);
                 Fields.writeAmount(readQuorum, out);

@@ -90,7 +90,11 @@ public record ContentReader(
     private void query(Key key, long cursor, BiConsumer<ContentPage, StoredObject> onPage, Consumer<Reply> onFailure) {
         ClientOperation read = dependencies.expiryOptions().cluster().hasLeaderlessCommands()
                 ? new ClientOperation.Query(
-                        List.of(key), ContentPage.programFor(cursor, wholeElementsMax, moved), readQuorum)
+                        List.of(key),
+                        ContentPage.programFor(cursor, wholeElementsMax, moved),
+                        readQuorum,
+                        null,
+                        moved != null)
                 : new ClientOperation.Get(key, readQuorum);
         call.submit(read, outcome -> {
             boolean _ = call.renewTimeout();
