@@ -31,6 +31,13 @@ class LateRetrySimulationTest {
         });
     }
 
+    /// A node whose own clock is behind is refilled while a member runs 0.7, and is then asked for an earlier id.
+    @Test
+    void estimatesOperationIdsByTheTimeOfTheCluster() {
+        Simulation.Result result = Simulation.runWithLateRetries(1_010_800_694, Safeguards.ALL);
+        assertEquals(List.of(), result.violations(), result::report);
+    }
+
     @Test
     void reportsTheTestAndSeedThatReplayTheRun() {
         long seed = World.READ_FIRST + 1;

@@ -55,6 +55,11 @@ record SimCluster(
         return world.copiesOperations() && namespaces.quorumMin() > 1;
     }
 
+    /// Returns whether a replica may be filled, and must then estimate the earlier operation ids by the cluster's time.
+    boolean mayEstimateOperations() {
+        return !copiesAllOperations() && (options.losesDataDirectory() || epochs != null);
+    }
+
     static SimCluster draw(World world, Options options, Safeguards safeguards, boolean batchesPurges) {
         SplittableRandom random = world.stream();
         List<NodeId> ids = new ArrayList<>();

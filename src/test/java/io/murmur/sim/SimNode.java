@@ -122,6 +122,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private long tickets;
     private long syncDoneNanos;
     private long clockOffsetMillis;
+    private long clusterTimeOffsetMillis;
     private @Nullable Refusal currentRefusal;
     private BiConsumer<NodeId, Message> requestWatcher = (_, _) -> {};
 
@@ -750,8 +751,11 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         cluster.conditions().closed(index, why, cluster.world().nanos());
     }
 
+    /// Sets the node's own clock. The node also takes it for the cluster's time, as if most clocks were that wrong.
+    /// But an estimate of operation ids is only valid if the cluster's time is not behind the clients' clocks.
     void setClock(long offsetMillis) {
         clockOffsetMillis = offsetMillis;
+        clusterTimeOffsetMillis = cluster.mayEstimateOperations() ? Math.max(0, offsetMillis) : offsetMillis;
     }
 
     void maybeSnapshot() {
@@ -908,7 +912,8 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
 
     @Override
     public Now now() {
-        return new Now(cluster.world().nanos(), cluster.world().wallMillis() + clockOffsetMillis);
+        long millis = cluster.world().wallMillis();
+        return new Now(cluster.world().nanos(), millis + clusterTimeOffsetMillis, millis + clockOffsetMillis);
     }
 
     NodeId id() {

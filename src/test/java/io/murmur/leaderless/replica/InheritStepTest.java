@@ -14,6 +14,8 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests which operations a refilled replica does not deny.
 class InheritStepTest {
@@ -118,6 +120,18 @@ class InheritStepTest {
         lane.sharesWith(new NodeId(0xB), new NodeId(0xC));
         lane.changesReplicas(before, after);
         lane.handle(new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void usesTheTimeOfTheClusterIfItsOwnClockIsBehind(boolean isUpgrade) {
+        if (isUpgrade) {
+            lane.lacks(Feature.OPERATION_COPIES);
+        }
+        lane.ownClockLeads(-HOUR_MILLIS);
+        lane.become(lane.decide(
+                Refusal.BOOTSTRAPPING, new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 0)));
+        assertEquals(Memory.FORGOTTEN, memoryOf(idAt(3, TestLane.WALL)));
     }
 
     @Test
