@@ -38,6 +38,13 @@ class LateRetrySimulationTest {
         assertEquals(List.of(), result.violations(), result::report);
     }
 
+    /// A plan raises W to all replicas, and one that has missed an increment executes the next.
+    @Test
+    void readsEarlierWritesWhileAPlanRaisesTheQuorum() {
+        Simulation.Result result = Simulation.runWithLateRetries(694_020_001_733L, Safeguards.ALL);
+        assertEquals(List.of(), result.violations(), result::report);
+    }
+
     @Test
     void reportsTheTestAndSeedThatReplayTheRun() {
         long seed = World.READ_FIRST + 1;

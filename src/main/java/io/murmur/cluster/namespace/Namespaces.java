@@ -31,9 +31,14 @@ public final class Namespaces implements NamespaceSource {
     private final String reserved;
     private final List<SizeLimit> databaseLimits;
 
-    /// The greater result of [#witnessesOf] under the old and the new rules of a running plan, in the order of
-    /// [#all]. Empty if these rules are not known.
-    private final List<Integer> planWitnesses;
+    /// The bounds of each namespace during a plan, in the order of [#all]. Empty if its rules are not known.
+    private final List<PlanBounds> planBounds;
+
+    /// What holds for the operations of a namespace under both the old and the new rules of a plan.
+    ///
+    /// @param writeQuorum the smaller W
+    /// @param witnesses the greater result of [#witnessesOf]
+    private record PlanBounds(int writeQuorum, int witnesses) {}
 
     /// Creates the set of namespaces.
     ///
@@ -59,8 +64,8 @@ public final class Namespaces implements NamespaceSource {
             boolean isChanging,
             @Nullable String reserved,
             List<SizeLimit> databaseLimits,
-            List<Integer> planWitnesses) {
-        this.planWitnesses = List.copyOf(planWitnesses);
+            List<PlanBounds> planBounds) {
+        this.planBounds = List.copyOf(planBounds);
         this.databaseLimits = List.copyOf(databaseLimits);
         this.isChanging = isChanging;
         this.groupRanges = List.copyOf(groupRanges);
@@ -95,12 +100,24 @@ public final class Namespaces implements NamespaceSource {
     /// Like [#whileChanging(String)], for a plan that replaces the namespaces `before` by `after`.
     public Namespaces whileChanging(
             @Nullable String reserved, Namespaces before, int replicasBefore, Namespaces after, int replicasAfter) {
-        List<Integer> witnesses = all.stream()
-                .map(Namespace::name)
-                .map(name -> Math.max(before.witnessesOf(name, replicasBefore), after.witnessesOf(name, replicasAfter)))
+        List<PlanBounds> bounds = all.stream()
+                .map(namespace -> new PlanBounds(
+                        Math.min(before.writeQuorumOf(namespace), after.writeQuorumOf(namespace)),
+                        Math.max(
+                                before.witnessesOf(namespace.name(), replicasBefore),
+                                after.witnessesOf(namespace.name(), replicasAfter))))
                 .toList();
         return new Namespaces(
-                defaultNamespace, named, groupRanges, homeIndexes, true, reserved, databaseLimits, witnesses);
+                defaultNamespace, named, groupRanges, homeIndexes, true, reserved, databaseLimits, bounds);
+    }
+
+    /// Returns the W of the namespace with the same name, or that of `other` if there is none.
+    private int writeQuorumOf(Namespace other) {
+        return all.stream()
+                .filter(namespace -> namespace.name().equals(other.name()))
+                .findFirst()
+                .orElse(other)
+                .writeQuorum();
     }
 
     /// Returns a copy with other numbers for the Raft groups.
@@ -123,7 +140,7 @@ public final class Namespaces implements NamespaceSource {
                 isChanging,
                 hasReserved() ? reserved : null,
                 limits,
-                planWitnesses);
+                planBounds);
     }
 
     /// Returns which keys of a namespace in a database may be evicted, by either of their limits.
@@ -187,6 +204,20 @@ public final class Namespaces implements NamespaceSource {
                 : all.stream().mapToInt(Namespace::writeQuorum).min().orElse(1);
     }
 
+    /// Returns how many replicas are certain to hold an acknowledged write of `key`, unless its client asked for a
+    /// smaller W. While a plan raises W, new writes use the greater value, but earlier ones have not reached it.
+    public int holdersOf(Key key) {
+        if (!isChanging) {
+            return of(key).writeQuorum();
+        }
+        return planBounds.isEmpty() ? 1 : planBounds.get(indexOf(key)).writeQuorum();
+    }
+
+    /// Returns [#witnessesOf] the key's namespace while a plan changes the rules, and otherwise 0.
+    public int witnessesDuringPlan(Key key, int replicas) {
+        return isChanging ? witnessesOf(of(key).name(), replicas) : 0;
+    }
+
     /// Returns the smaller of [#writeQuorumMin] and the smallest R.
     public int quorumMin() {
         return Math.min(
@@ -206,7 +237,9 @@ public final class Namespaces implements NamespaceSource {
         if (index < 0) {
             return 0;
         } else if (isChanging) {
-            return planWitnesses.isEmpty() ? replicas : Math.min(replicas, planWitnesses.get(index));
+            return planBounds.isEmpty()
+                    ? replicas
+                    : Math.min(replicas, planBounds.get(index).witnesses());
         }
         Namespace namespace = all.get(index);
         int quorum = Math.min(namespace.writeQuorum(), namespace.readQuorum());

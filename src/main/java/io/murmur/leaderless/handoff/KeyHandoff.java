@@ -244,7 +244,7 @@ final class KeyHandoff {
         }
         int requiredReports = Quorums.intersecting(
                 plan.replicas(),
-                Math.min(plan.replicas(), plan.settings().namespaces().of(key).writeQuorum()));
+                Math.min(plan.replicas(), plan.settings().namespaces().current().holdersOf(key)));
         List<Dot> purgedDots = new ArrayList<>(purgeReports.keySet());
         purgedDots.removeIf(dot -> purgeReports.getOrDefault(dot, 0) < requiredReports);
         if (purgedDots.isEmpty()) {

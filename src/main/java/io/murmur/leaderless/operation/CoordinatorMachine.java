@@ -345,7 +345,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             startInternal(
                     put,
                     target,
-                    ExecutionQuorums.ofCleanup(target, targets.writeLevel(put, target), settings.safeguards()),
+                    ExecutionQuorums.ofCleanup(put.key(), target, targets.writeLevel(put, target), targets),
                     now);
         }
     }

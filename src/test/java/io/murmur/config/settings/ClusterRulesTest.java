@@ -128,6 +128,15 @@ final class ClusterRulesTest {
         assertEquals(3, inForce(rules, ClusterRules.withReplicas(rules, "4")).witnessesOf("cache", 3));
     }
 
+    @Test
+    void countsHoldersByTheSmallerWriteQuorum() throws BadSettings {
+        Rules five = ClusterRules.withReplicas(rules, "5");
+        assertEquals(2, inForce(rules, five).holdersOf(Key.of("k")));
+        assertEquals(2, inForce(five, rules).holdersOf(Key.of("k")));
+        assertEquals(3, inForce(rules, five).holdersOf(Key.of("all:k")));
+        assertEquals(3, ClusterRules.read(five).holdersOf(Key.of("k")));
+    }
+
     /// Two of the three replicas that had a write may have left. The plan back after an abort looks like a growth.
     @Test
     void needsAllWitnessesThatRemainOfFiveReplicas() throws BadSettings {

@@ -4,7 +4,6 @@ import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
-import io.murmur.machine.Safeguards;
 import io.murmur.machine.dialogue.Quorums;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +20,8 @@ public record ExecutionQuorums(
     /// @param hasSession whether the local replica must first catch up with events that the client has seen
     public static ExecutionQuorums of(Key key, Target target, Level level, boolean hasSession, Targets targets) {
         int writeQuorum = level.writeQuorum();
-        // A request may ask for a greater W, but earlier writes have reached only the W of the namespace.
-        int holders = Math.min(writeQuorum, targets.namespaces().of(key).writeQuorum());
         int readQuorum = Math.max(
-                level.readQuorum(),
-                Math.min(writeQuorum, Quorums.intersecting(target.voters().size(), holders)));
+                level.readQuorum(), Math.min(writeQuorum, intersectingEarlierWrites(key, target, level, targets)));
         boolean reads = (readQuorum > 1 || target.isLeaving() || hasSession)
                 && targets.safeguards().has(Safeguard.READ_BEFORE_EXECUTING);
         // With a sloppy quorum, a read may need more fallback nodes than a write.
@@ -37,12 +33,20 @@ public record ExecutionQuorums(
 
     /// Selects the quorums for removing expired values. The read quorum overlaps every write quorum, even in a
     /// `passive` namespace.
-    public static ExecutionQuorums ofCleanup(Target target, Level level, Safeguards safeguards) {
-        int readQuorum = safeguards.has(Safeguard.READ_RENEWALS_BEFORE_CLEANUP)
-                ? Quorums.intersecting(target.voters().size(), level.writeQuorum())
+    public static ExecutionQuorums ofCleanup(Key key, Target target, Level level, Targets targets) {
+        int readQuorum = targets.safeguards().has(Safeguard.READ_RENEWALS_BEFORE_CLEANUP)
+                ? intersectingEarlierWrites(key, target, level, targets)
                 : 1;
         return new ExecutionQuorums(
                 new Quorum(target, readQuorum), level.pushes() ? new Quorum(target, level.writeQuorum()) : null);
+    }
+
+    /// Returns how many replicas together hold all acknowledged writes of the key. A request or a running plan may
+    /// raise W, but earlier writes have not reached that many replicas.
+    private static int intersectingEarlierWrites(Key key, Target target, Level level, Targets targets) {
+        int holders =
+                Math.min(level.writeQuorum(), targets.namespaces().current().holdersOf(key));
+        return Quorums.intersecting(target.voters().size(), holders);
     }
 
     /// Selects the quorums of a read of large collections. Its write quorum is that of a blocking read repair.

@@ -9,7 +9,14 @@ import io.murmur.machine.dialogue.Quorums;
 /// @param writeQuorum W, the number of replicas that must make a write durable
 /// @param conflict decides which of several concurrent writes readers see
 /// @param pushes true if the coordinator sends a write to the other replicas, false if they fetch it later
-public record Level(int readQuorum, int writeQuorum, ConflictRule conflict, boolean pushes) {
+/// @param witnessesMin the lower limit of [#requiredWitnesses]. While a plan changes the rules, an earlier attempt may
+///     have used smaller quorums
+public record Level(int readQuorum, int writeQuorum, ConflictRule conflict, boolean pushes, int witnessesMin) {
+
+    /// Creates a level whose own quorums determine the witnesses.
+    public Level(int readQuorum, int writeQuorum, ConflictRule conflict, boolean pushes) {
+        this(readQuorum, writeQuorum, conflict, pushes, 0);
+    }
 
     /// Creates a level at which readers see all concurrent writes, and writes are sent to all replicas.
     public Level(int readQuorum, int writeQuorum) {
@@ -18,7 +25,7 @@ public record Level(int readQuorum, int writeQuorum, ConflictRule conflict, bool
 
     /// Returns the level of a plain write on the general route. Its read needs no more replicas than its W.
     public Level ofPlainWrite() {
-        return new Level(1, writeQuorum, conflict, pushes);
+        return new Level(1, writeQuorum, conflict, pushes, witnessesMin);
     }
 
     /// Returns how many replicas must hold the result of a read before the client gets it. With that number, no later
@@ -38,7 +45,7 @@ public record Level(int readQuorum, int writeQuorum, ConflictRule conflict, bool
     ///
     /// @param replicas N, the number of replicas
     public int requiredWitnesses(int replicas) {
-        return Quorums.intersecting(
-                replicas, Math.min(Math.min(readQuorum, Quorums.majorityOf(replicas)), writeQuorum));
+        int quorum = Math.min(Math.min(readQuorum, Quorums.majorityOf(replicas)), writeQuorum);
+        return Math.max(witnessesMin, Quorums.intersecting(replicas, quorum));
     }
 }

@@ -89,7 +89,10 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
         Namespace namespace = namespaces.of(put.key());
         int writeQuorum = writeQuorum(put, target);
         boolean pushes = namespace.replicatesBeforeReply(writeQuorum) || target.isLeaving();
-        return new Level(readQuorum(put, target), writeQuorum, namespace.conflict(), pushes);
+        int witnessesMin = namespaces
+                .current()
+                .witnessesDuringPlan(put.key(), target.voters().size());
+        return new Level(readQuorum(put, target), writeQuorum, namespace.conflict(), pushes, witnessesMin);
     }
 
     /// Returns the settings of a read that asks the replicas in the order `preferred`.

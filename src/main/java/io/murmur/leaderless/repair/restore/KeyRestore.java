@@ -89,7 +89,7 @@ final class KeyRestore {
                 replicas.nodes().stream().filter(node -> !node.equals(self)).toList();
         int intersectingQuorum = settings.safeguards().has(Safeguard.RESTORE_FROM_ENOUGH)
                 ? Quorums.intersecting(
-                        replicas.nodes().size(), settings.namespaces().of(key).writeQuorum())
+                        replicas.nodes().size(), settings.namespaces().current().holdersOf(key))
                 : 1;
         requiredReplies = Math.min(otherReplicas.size(), Math.max(1, intersectingQuorum));
         poll = new Poll(otherReplicas, requiredReplies, RetryPolicy.fixedInterval(settings.requestTimeoutMillis(), 1));

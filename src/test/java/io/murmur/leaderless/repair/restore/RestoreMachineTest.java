@@ -128,6 +128,19 @@ class RestoreMachineTest {
     }
 
     @Test
+    void waitsForRepliesThatIntersectTheOldQuorumWhileAPlanRaisesIt() {
+        Namespaces all = new Namespaces(TestNamespace.active("default", 5, 3), List.of());
+        Namespaces changing = all.whileChanging(null, SETTINGS.namespaces().current(), 5, all, 5);
+        machine = new RestoreMachine(RestoreSettings.of(changing), new DialogueTable(7).openPermanent());
+        damaged(KEY);
+        pass(0);
+        hold(B, StoredObject.ABSENT);
+        hold(C, StoredObject.ABSENT);
+        pass(SETTINGS.requestTimeoutMillis());
+        assertEquals(List.of(new RestoreNotice.Deferred(0, KEY, 2, 3)), notices());
+    }
+
+    @Test
     void mergesObjectsOfAllOtherReplicas() {
         damaged(KEY);
         pass(0);
