@@ -57,7 +57,7 @@ final class Exchange {
                 : List.of();
         this.phase = ofPeer.isEmpty()
                 ? newComparison(context)
-                : new OperationCopy(context, cluster, ofPeer, context.sourcesNeeded());
+                : new OperationCopy(context, cluster, ofPeer, context.sourcesNeeded(), /* isRefill= */ true);
     }
 
     /// Returns whether exchanges begin with an [OperationCopy]. They are then needed even if the data is equal.

@@ -165,8 +165,9 @@ final class FetchedObjects {
     }
 
     /// See [ReplicaRequest.Inherit].
-    void inherit(int partition, long epoch, OperationBounds bounds, int sources, Now now, Outputs<?> out) {
-        submit(new ReplicaRequest.Inherit(routing(partition, epoch), bounds, sources), now, out);
+    void inherit(
+            int partition, long epoch, OperationBounds bounds, int sources, boolean isRefill, Now now, Outputs<?> out) {
+        submit(new ReplicaRequest.Inherit(routing(partition, epoch), bounds, sources, isRefill), now, out);
     }
 
     /// Notifies the replica that it has finished joining the other replicas.

@@ -102,9 +102,10 @@ final class Fill {
                 || !context.settings().safeguards().has(Safeguard.COPY_OPERATIONS)) {
             finish(now, out);
         } else {
-            // A node that is a replica already is one of the sources itself.
+            // A node that is a replica already is one of the sources itself. If it has lost data, its rebuild
+            // replaces the lost ids.
             int sources = context.sourcesNeeded() + (cluster.isReplica(task.partition()) ? 1 : 0);
-            phase = new OperationCopy(context, cluster, List.of(task.partition()), sources);
+            phase = new OperationCopy(context, cluster, List.of(task.partition()), sources, /* isRefill= */ false);
             phase.begin(now, out);
         }
     }

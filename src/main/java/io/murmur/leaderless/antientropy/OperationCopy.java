@@ -23,15 +23,18 @@ final class OperationCopy implements ExchangePhase {
     private final ClusterState cluster;
     private final List<Integer> partitions;
     private final int sources;
+    private final boolean isRefill;
     private int copied;
     private boolean isDone;
 
     /// @param sources the number of replicas whose ids this node will have when it has finished catching up
-    OperationCopy(Context context, ClusterState cluster, List<Integer> partitions, int sources) {
+    /// @param isRefill whether the copy is part of a [Rebuild]
+    OperationCopy(Context context, ClusterState cluster, List<Integer> partitions, int sources, boolean isRefill) {
         this.context = context;
         this.cluster = cluster;
         this.partitions = List.copyOf(partitions);
         this.sources = sources;
+        this.isRefill = isRefill;
     }
 
     @Override
@@ -73,7 +76,7 @@ final class OperationCopy implements ExchangePhase {
     }
 
     private void inherit(int partition, OperationBounds bounds, int sourceCount, Now now, Outputs<?> out) {
-        context.stores().inherit(partition, cluster.epochOf(partition), bounds, sourceCount, now, out);
+        context.stores().inherit(partition, cluster.epochOf(partition), bounds, sourceCount, isRefill, now, out);
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
@@ -50,7 +49,7 @@ final class InheritStep {
                     record(new ReplicaEvent.OperationsInherited(partition, estimate));
                 }
             }
-        } else if (batch.hasRefusal(Refusal.BOOTSTRAPPING) || batch.cluster().isJoining(partition)) {
+        } else if (request.isRefill() || batch.cluster().isJoining(partition)) {
             // Older versions can read this event. It empties the window, so a replica that stays does without it.
             record(new ReplicaEvent.EventsLost(partition, present));
         }
@@ -61,9 +60,8 @@ final class InheritStep {
         ClusterState cluster = batch.cluster();
         List<NodeId> replicas =
                 cluster.replicasOf(request.routing().partition()).nodes();
-        boolean hasLostIds = batch.hasRefusal(Refusal.BOOTSTRAPPING);
         long intact = replicas.stream()
-                .filter(node -> node.equals(cluster.self()) ? !hasLostIds : !cluster.isLost(node))
+                .filter(node -> node.equals(cluster.self()) ? !request.isRefill() : !cluster.isLost(node))
                 .count();
         return Math.min(request.sources(), intact) >= current.witnessesOf(namespace.name(), replicas.size());
     }

@@ -43,7 +43,8 @@ class InheritStepTest {
 
     @Test
     void inheritsTheBoundOfEachClientAndKeepsItThroughRestarts() {
-        lane.handle(new ReplicaRequest.Inherit(lane.routing(), new OperationBounds(0, List.of(AHEAD, BEHIND)), 1));
+        lane.handle(
+                new ReplicaRequest.Inherit(lane.routing(), new OperationBounds(0, List.of(AHEAD, BEHIND)), 1, false));
         assertBounds();
         lane.restart(false);
         assertBounds();
@@ -75,7 +76,7 @@ class InheritStepTest {
         for (int origin = 10; origin < 1_000; origin++) {
             window.add(idAt(origin, TestLane.WALL - origin));
         }
-        lane.handle(new ReplicaRequest.Inherit(lane.routing(), window.bounds(), 1));
+        lane.handle(new ReplicaRequest.Inherit(lane.routing(), window.bounds(), 1, false));
         for (int origin = 10; origin < 1_000; origin++) {
             assertEquals(Memory.FORGOTTEN, memoryOf(idAt(origin, TestLane.WALL - origin)));
         }
@@ -85,7 +86,7 @@ class InheritStepTest {
 
     @Test
     void usesTheTimeIfTheSourcesAreTooFew() {
-        lane.handle(new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 0));
+        lane.handle(new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 0, true));
         assertEquals(Memory.FORGOTTEN, memoryOf(BEHIND));
         assertEquals(Memory.NEVER, memoryOf(AHEAD));
     }
@@ -93,7 +94,7 @@ class InheritStepTest {
     @Test
     void usesTheTimeOnlyForTheNamespacesWithTooFewSources() {
         lane.sharesWith(new NodeId(0xB), new NodeId(0xC));
-        lane.handle(new ReplicaRequest.Inherit(lane.routing(), new OperationBounds(0, List.of(AHEAD)), 2));
+        lane.handle(new ReplicaRequest.Inherit(lane.routing(), new OperationBounds(0, List.of(AHEAD)), 2, true));
         lane.snapshot();
         lane.restart(true);
         assertEquals(Memory.FORGOTTEN, memoryOf("passive:k", BEHIND));
@@ -115,11 +116,20 @@ class InheritStepTest {
         assertEquals(Memory.FORGOTTEN, memoryOf("last:k", BEHIND));
     }
 
+    @Test
+    void countsItsOwnIdsIfItCatchesUpJustAfterARestart() {
+        lane.sharesWith(new NodeId(0xB), new NodeId(0xC));
+        lane.changesReplicas(4, 3);
+        var request = new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 3, false);
+        lane.become(lane.decide(Refusal.BOOTSTRAPPING, request));
+        assertEquals(Memory.NEVER, memoryOf("last:k", BEHIND));
+    }
+
     /// Refills one of three replicas from the two others, while a plan changes N.
     private void refillDuringChange(int before, int after) {
         lane.sharesWith(new NodeId(0xB), new NodeId(0xC));
         lane.changesReplicas(before, after);
-        lane.handle(new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 2));
+        lane.handle(new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 2, true));
     }
 
     @ParameterizedTest
@@ -129,16 +139,14 @@ class InheritStepTest {
             lane.lacks(Feature.OPERATION_COPIES);
         }
         lane.ownClockLeads(-HOUR_MILLIS);
-        lane.become(lane.decide(
-                Refusal.BOOTSTRAPPING, new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 0)));
+        lane.handle(new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 0, true));
         assertEquals(Memory.FORGOTTEN, memoryOf(idAt(3, TestLane.WALL)));
     }
 
     @Test
     void usesTheTimeDuringAnUpgrade() {
         lane.lacks(Feature.OPERATION_COPIES);
-        var decision =
-                lane.decide(Refusal.BOOTSTRAPPING, new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 0));
+        var decision = lane.handle(new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 0, true));
         assertEquals(
                 List.of(new ReplicaEvent.EventsLost(
                         lane.routing().partition(), OperationId.firstSequenceAt(TestLane.WALL + 1))),

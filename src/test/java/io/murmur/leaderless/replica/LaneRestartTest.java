@@ -122,7 +122,7 @@ class LaneRestartTest {
         OperationId after = new OperationId(7, OperationId.firstSequenceAt(TestLane.WALL) + 1);
         assertEquals(ReplicaReply.Memory.NEVER, memory(before));
         lane.restartOn(TestLane.blank(), 2, false);
-        lane.handle(new ReplicaRequest.Inherit(lane.routing(), new OperationBounds(0, List.of(before)), 1));
+        lane.handle(new ReplicaRequest.Inherit(lane.routing(), new OperationBounds(0, List.of(before)), 1, false));
         assertEquals(ReplicaReply.Memory.FORGOTTEN, memory(before));
         assertEquals(ReplicaReply.Memory.NEVER, memory(after));
         lane.snapshot();

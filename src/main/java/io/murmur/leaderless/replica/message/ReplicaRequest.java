@@ -290,7 +290,9 @@ public sealed interface ReplicaRequest extends Message {
     /// Tells a replica which operation ids another replica has seen. Only the replica's own node sends this request.
     ///
     /// @param sources the number of replicas whose ids this replica will have when it has finished catching up
-    record Inherit(Routing routing, OperationBounds bounds, int sources) implements Change {}
+    /// @param isRefill whether the replica has lost its data, and so its own ids. One that has only restarted has
+    ///     them, although it does not serve yet either
+    record Inherit(Routing routing, OperationBounds bounds, int sources, boolean isRefill) implements Change {}
 
     /// Asks for the object of a key, or for only its digest if the object is larger than `fullBytesMax`.
     record Read(Routing routing, Key key, int fullBytesMax) implements Query {}
