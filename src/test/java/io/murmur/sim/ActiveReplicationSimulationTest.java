@@ -80,7 +80,7 @@ class ActiveReplicationSimulationTest {
     /// Without the safeguard, a client's retry is executed a second time.
     @Test
     void recognisesRetriesOfOneOperation() {
-        assertNeeded(Safeguard.REMEMBER_OPERATIONS, 392);
+        assertNeeded(Safeguard.REMEMBER_OPERATIONS, 413);
     }
 
     @Test

@@ -56,7 +56,7 @@ class LateRetrySimulationTest {
     void needsTheOperationIdsOfTheSources() {
         PinnedSeed.assertNeeds(
                 Safeguard.COPY_OPERATIONS,
-                189,
+                1_077,
                 (seed, safeguards) ->
                         Simulation.runWithLateRetries(seed, safeguards).violations());
     }

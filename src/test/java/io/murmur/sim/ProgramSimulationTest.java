@@ -101,7 +101,7 @@ class ProgramSimulationTest {
 
     /// Each seed detects the missing safeguard.
     @ParameterizedTest
-    @CsvSource({"READ_BEFORE_EXECUTING, 11", "RECORD_EFFECTS, 50", "FOLLOW_OWN_WRITES, 25", "EXECUTE_ONCE, 77"})
+    @CsvSource({"READ_BEFORE_EXECUTING, 11", "RECORD_EFFECTS, 50", "FOLLOW_OWN_WRITES, 25", "EXECUTE_ONCE, 63"})
     @Full
     void detectsDisabledSafeguard(Safeguard off, long seed) {
         PinnedSeed.assertNeeds(

@@ -74,11 +74,13 @@ final class SimDisk {
     private Content durable = new Content();
     private @Nullable Content backup;
     private final List<Batch> inFlight = new ArrayList<>();
+    private long submitted;
     /// The keys whose objects are corrupt. A key is removed when it is written again.
     private final TreeSet<Key> corrupt = new TreeSet<>();
 
-    /// Submits a batch; [#oldestDurable] makes it durable when its sync has returned.
+    /// Submits a batch; [#makeDurable] makes it durable.
     void submit(int lane, List<Recorded> recorded, Runnable onDisk) {
+        submitted++;
         inFlight.add(new Batch(
                 recorded,
                 dataDirectory ->
@@ -119,11 +121,23 @@ final class SimDisk {
     }
 
     private void submit(Consumer<ModelDataDirectory> tidying) {
+        submitted++;
         inFlight.add(new Batch(List.of(), tidying, () -> {}));
     }
 
-    /// Ends the sync of the oldest batch in flight.
-    void oldestDurable() {
+    /// Returns the number of batches that were ever submitted.
+    long submitted() {
+        return submitted;
+    }
+
+    /// Makes the first `batches` of all submitted batches durable, in order. Skips those that are no longer in flight.
+    void makeDurable(long batches) {
+        while (inFlight.size() > submitted - batches) {
+            oldestDurable();
+        }
+    }
+
+    private void oldestDurable() {
         Batch batch = inFlight.removeFirst();
         durable.chain++;
         corrupt.removeAll(rowsOf(batch.recorded()).keySet());

@@ -121,6 +121,9 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private long lastPurgeNanos = Long.MAX_VALUE;
     private long tickets;
     private long syncDoneNanos;
+    /// The time by which all submitted batches are durable, whether synced or not.
+    private long allDurableNanos;
+
     private long clockOffsetMillis;
     private long clusterTimeOffsetMillis;
     private @Nullable Refusal currentRefusal;
@@ -780,23 +783,30 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     }
 
     private void afterTidying(Runnable then) {
-        durableAfter(0, TIDYING_NANOS, () -> {
-            disk.oldestDurable();
-            then.run();
-        });
+        sync(TIDYING_NANOS, then);
     }
 
-    /// Models the single committer: a later submission is never durable before an earlier one.
-    ///
-    /// @param idleNanos minimum duration from now
-    /// @param syncNanos minimum duration after the previous submission is durable
-    private void durableAfter(long idleNanos, long syncNanos, Runnable action) {
+    /// Syncs the batch that was just submitted. The single committer begins a sync when the previous one has ended.
+    /// A sync does not wait for the kernel: it writes the earlier unsynced batches itself.
+    private void sync(long durationNanos, Runnable then) {
+        syncDoneNanos = Math.max(cluster.world().nanos(), syncDoneNanos) + durationNanos;
+        durableAt(syncDoneNanos, then);
+    }
+
+    /// Lets the kernel write the unsynced batch that was just submitted, but not before the earlier batches.
+    private void flushLazily(long delayNanos) {
+        durableAt(Math.max(cluster.world().nanos() + delayNanos, allDurableNanos), () -> {});
+    }
+
+    /// Makes all batches that were submitted so far durable by the time `nanos`, unless the process ends before.
+    private void durableAt(long nanos, Runnable then) {
         Peer started = self;
-        long now = cluster.world().nanos();
-        syncDoneNanos = Math.max(now + idleNanos, Math.max(now, syncDoneNanos) + syncNanos);
-        cluster.world().after(syncDoneNanos - cluster.world().nanos(), () -> {
+        long batches = disk.submitted();
+        allDurableNanos = nanos;
+        cluster.world().after(nanos - cluster.world().nanos(), () -> {
             if (alive && self.equals(started)) {
-                action.run();
+                disk.makeDurable(batches);
+                then.run();
             }
         });
     }
@@ -807,14 +817,13 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         Peer started = self;
         boolean waits = SimDisk.needsSync(batch);
         if (waits) {
-            long sync = 100_000 + random.nextLong(cluster.options().syncMillisMax() * World.MILLI);
-            durableAfter(0, sync, () -> {
-                disk.oldestDurable();
+            long syncNanos = 100_000 + random.nextLong(cluster.options().syncMillisMax() * World.MILLI);
+            sync(syncNanos, () -> {
                 noteAbilities();
                 then.run();
             });
         } else {
-            durableAfter(random.nextLong(KERNEL_MILLIS_MAX * World.MILLI), 0, disk::oldestDurable);
+            flushLazily(random.nextLong(KERNEL_MILLIS_MAX * World.MILLI));
             onDisk.run();
             cluster.world().after(1000, () -> {
                 if (alive && self.equals(started)) {

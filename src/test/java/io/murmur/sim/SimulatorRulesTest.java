@@ -3,6 +3,8 @@ package io.murmur.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.murmur.leaderless.replica.event.Recorded;
+import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +51,33 @@ class SimulatorRulesTest {
         world.runUntil(2_000 * World.MILLI);
 
         assertEquals(1_500 * World.MILLI, sentNanos.getFirst());
+    }
+
+    /// A sync that waited for the kernel's lazy flush would time out requests that a real node serves.
+    @Test
+    void syncWritesEarlierUnsyncedBatchesOnceAndInOrder() {
+        SimNode node = new SimNode(cluster, network, 0);
+        node.start();
+        world.runUntil(1_000 * World.MILLI);
+        int unusedLane = options.lanes();
+        List<Recorded> written = new ArrayList<>();
+        List<List<Recorded>> durableAtSync = new ArrayList<>();
+        for (int number = 0; number <= 10; number++) {
+            var event = new ReplicaEvent.Voted(number);
+            boolean isSynced = number == 9;
+            written.add(Recorded.replayed(event));
+            node.persist(unusedLane, List.of(new Recorded(event, null, isSynced)), () -> {}, () -> {
+                if (isSynced) {
+                    durableAtSync.add(node.disk().replay(unusedLane));
+                }
+            });
+        }
+
+        world.runUntil(world.nanos() + (options.syncMillisMax() + 1) * World.MILLI);
+        assertEquals(List.of(written.subList(0, 10)), durableAtSync, "the sync covers all but the later batch");
+
+        world.runUntil(2_000 * World.MILLI);
+        assertEquals(written, node.disk().replay(unusedLane));
     }
 
     /// A change makes a node announce its replicas soon. A restored node waits for that, and delays a plan meanwhile.
