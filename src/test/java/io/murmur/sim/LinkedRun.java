@@ -90,12 +90,7 @@ final class LinkedRun {
         if (first.cluster().converge(_ -> true)) {
             clients.markOlderThanLinks();
         }
-        scheduleFaults(first);
-        addRegion();
-        // Under load, the first copy often takes most of the run, and the new region would hold no value that moves.
-        for (int poll = 0; movesValues && poll < 20 && !kept().stream().allMatch(SimRegion::isSettled); poll++) {
-            pass(POLL_MILLIS);
-        }
+        addSecondRegion(first);
         if (seed % 3 == 0) {
             during(this::addRegionWhenSettled);
         } else if (seed % 3 == 1) {
@@ -132,6 +127,30 @@ final class LinkedRun {
                 shape + ", " + partitions + " partitions" + (evicts ? ", evicting" : "") + ", " + story,
                 violations,
                 verdicts);
+    }
+
+    /// Under load and faults, the first copy often takes most of the run. Until it is complete, `WAIT` does not count
+    /// the new region, and that region may hold no value that moves. So only some runs begin with such a copy.
+    private void addSecondRegion(SimRegion first) {
+        if (!movesValues && seed % 4 >= 2) {
+            hasFaults = false;
+            addRegion();
+            awaitFirstCopy();
+            hasFaults = true;
+            regions.forEach(this::scheduleFaults);
+        } else {
+            scheduleFaults(first);
+            addRegion();
+            if (movesValues) {
+                awaitFirstCopy();
+            }
+        }
+    }
+
+    private void awaitFirstCopy() {
+        for (int poll = 0; poll < 20 && !kept().stream().allMatch(SimRegion::isSettled); poll++) {
+            pass(POLL_MILLIS);
+        }
     }
 
     private void pass(long millis) {

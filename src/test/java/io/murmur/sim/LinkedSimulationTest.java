@@ -84,14 +84,14 @@ class LinkedSimulationTest {
 
     @ParameterizedTest
     @CsvSource({
-        "PURGE_ASKS_LINKED, 4",
+        "PURGE_ASKS_LINKED, 6",
         "COPY_BEFORE_SERVING, 1",
         "SESSION_WAITS_FOR_LINK, 6",
-        "REBUILD_FENCES_OLD_DATA, 8",
+        "REBUILD_FENCES_OLD_DATA, 11",
         "REBUILD_RENEWS_INCARNATION, 8",
-        "SPOOL_UNTIL_WHOLE, 8",
+        "SPOOL_UNTIL_WHOLE, 10",
         "REFUSE_REGION_THAT_WENT_BACK, 2",
-        "LINK_MESSAGES_SHOW_PROGRESS, 8",
+        "LINK_MESSAGES_SHOW_PROGRESS, 19",
         "GATEWAY_NEEDS_LINK, 3"
     })
     @Full
