@@ -41,11 +41,6 @@ public enum Safeguard {
     ADOPT_EVENT_OF_RUN,
     /// A single element is read from its row only if the replica has all rows of the writes that its head knows.
     LOOK_UP_WHOLE_WRITES,
-    /// The general route replaces the first events of a write if it has another effect on the quorum's state.
-    /// Protects: G11.
-    REDO_ON_QUORUM_STATE,
-    /// The general route withdraws the first events of a write if the quorum's state refuses it. Protects: G11.
-    WITHDRAW_REFUSED_WRITE,
     /// A change that removes a pending deadline takes the general route. Protects: G11.
     END_DEADLINE_AFTER_QUORUM,
     /// An addition does not copy the expiry time that its replica knows. Protects: G12.
@@ -80,9 +75,6 @@ public enum Safeguard {
     /// A write that supersedes increments records their running total, so that a merge can subtract it. Protects:
     /// conflicts.
     SUBTRACT_SUPERSEDED_INCREMENTS,
-    /// The second round of an increment adds the amount again only if the first round's amount is no longer
-    /// counted. Protects: at most once.
-    ADD_ONCE,
     /// Additions to a HyperLogLog are combined only after enough replicas were asked which of them were deleted.
     /// Combined additions cannot be separated again. Protects: superseding writes, deletes stay deleted.
     COMBINE_HYPERLOGLOG_AFTER_QUORUM,
@@ -745,9 +737,6 @@ public enum Safeguard {
     /// A fallback node changes a key whose earlier events it may have handed off only under a new writer id.
     /// Protects: durability.
     REFUSE_HANDED_OFF_KEY,
-    /// Both rounds of a write have the same writer, even if a fallback node changes its id between them. Protects: at
-    /// most once.
-    ONE_WRITER_PER_WRITE,
     /// A key of a sloppy namespace is purged only when no fallback node holds it. Protects: deletes stay
     /// deleted.
     PURGE_ASKS_FALLBACKS,
@@ -777,8 +766,6 @@ public enum Safeguard {
     BIND_NOTE_TO_DEADLINES,
     /// A write is refused if repair could not copy its object. Protects: replicas converge.
     REFUSE_UNREPAIRABLE_WRITE,
-    /// A change of a head is repeated on the rows, if other replicas know that there are some. Protects: G2.
-    REPEAT_CHANGE_ON_ROWS,
     /// A command first fetches the rows of writes that have arrived in part. Protects: a write is seen whole.
     AWAIT_WHOLE_WRITES,
     /// A replica hides a write of which it has only a part, or refuses the command. Protects: a write is seen whole.

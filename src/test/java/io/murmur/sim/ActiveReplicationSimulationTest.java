@@ -62,12 +62,10 @@ class ActiveReplicationSimulationTest {
         }
     }
 
-    /// Only one run in several hundred needs each of these safeguards, so the test names a seed for each.
+    /// Only one run in several hundred needs this safeguard, so the test names a seed.
     @Test
     void needsSafeguardsOfElementChanges() {
-        assertNeededWithoutOrderedAnswers(Safeguard.REDO_ON_QUORUM_STATE, 322);
         assertNeededWithoutOrderedAnswers(Safeguard.CONFIRM_REJECTION, 784);
-        assertNeededWithoutOrderedAnswers(Safeguard.WITHDRAW_REFUSED_WRITE, 954);
     }
 
     /// Without the safeguard, an addition to a HyperLogLog brings back elements that were deleted at other
@@ -192,8 +190,6 @@ class ActiveReplicationSimulationTest {
                     FORGET_OWN_EARLIER_EVENTS,
                     BOOTSTRAP_FROM_ENOUGH,
                     READ_AGAIN,
-                    REDO_ON_QUORUM_STATE,
-                    WITHDRAW_REFUSED_WRITE,
                     RETRY_CHECK_NEEDS_HISTORY,
                     REMEMBER_OPERATIONS,
                     REFUSE_FORWARD_AFTER_LOOKUP,
@@ -210,7 +206,6 @@ class ActiveReplicationSimulationTest {
                     EVICT_ONLY_EXAMINED_OBJECT,
                     EVICT_AFTER_ASKING_REPLICAS,
                     EVICTION_HIDES_NO_NEWER_WRITE,
-                    ADD_ONCE,
                     NEWEST_REPORT_WINS,
                     SUPERSEDE_OWN_OLD_REPORTS,
                     MERGE_USERS,
@@ -343,7 +338,6 @@ class ActiveReplicationSimulationTest {
                     PUSH_BEYOND_KNOWN_ENDS,
                     NEW_COUNT_AFTER_PASSED_EXPIRY,
                     REFUSE_HANDED_OFF_KEY,
-                    ONE_WRITER_PER_WRITE,
                     PURGE_ASKS_FALLBACKS,
                     FALLBACK_KEEPS_PURGE_FLOOR,
                     RETRY_NEEDS_HELD_EVENT,
@@ -354,7 +348,6 @@ class ActiveReplicationSimulationTest {
                     RELEASE_ROWS_BEFORE_HEAD,
                     DELETE_ELEMENTS_BEHIND_MISSING_ROWS,
                     END_ONLY_COMPLETE_COLLECTION,
-                    REPEAT_CHANGE_ON_ROWS,
                     AWAIT_WHOLE_WRITES,
                     HIDE_PARTIAL_WRITES,
                     REMOVAL_NEEDS_HEAD,

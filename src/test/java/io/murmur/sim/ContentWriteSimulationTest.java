@@ -20,7 +20,7 @@ class ContentWriteSimulationTest {
     /// A write with an empty context runs on a replica that has missed a value with a later timestamp.
     @Test
     void keepsFieldThatWriteWithContextDoesNotKnow() {
-        PinnedSeed.assertReaches("a field outlasts a later write with a context", 694_010_343_028L, seed -> {
+        PinnedSeed.assertReaches("a field outlasts a later write with a context", 1_010_343_028L, seed -> {
             Simulation.Result result = Simulation.runWithContentWrites(seed, Safeguards.ALL);
             assertTrue(result.violations().isEmpty(), result::report);
             return result.verdicts().get("ElementsMatchWrites.concurrentByContext") > 0;

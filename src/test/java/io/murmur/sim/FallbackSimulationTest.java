@@ -22,13 +22,10 @@ class FallbackSimulationTest {
         LeaderlessSeeds.check(Seeds.of(5, 60), seed -> Simulation.runWithOutages(seed, Safeguards.ALL), MINIMUMS);
     }
 
-    /// Without `read-before-write`, a command in this seed sees a write that is then refused.
+    /// In 0.7, a command in this seed saw a write that was then refused.
     @Test
-    void showsRefusedWriteOnlyWithoutReadBeforeWrite() {
-        for (long mode : new long[] {World.READ_FIRST, 0}) {
-            Simulation.Result result = Simulation.runWithOutages(mode + 1_000_051, Safeguards.ALL);
-            assertEquals(List.of(), result.violations(), result::report);
-            assertEquals(mode == 0, result.verdicts().get("calls.WITHDRAWN") > 0, "whether a write was withdrawn");
-        }
+    void showsNoRefusedWrite() {
+        Simulation.Result result = Simulation.runWithOutages(1_000_051, Safeguards.ALL);
+        assertEquals(List.of(), result.violations(), result::report);
     }
 }

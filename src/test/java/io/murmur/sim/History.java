@@ -19,7 +19,6 @@ import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.DropExpired;
 import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Mutation;
-import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
@@ -515,13 +514,6 @@ public final class History {
                     : first.applied().isEmpty()
                             ? lastTriesNanos.get(operation)
                             : firstRoundsNanos.get(first.applied().getFirst());
-            if (first != null && WriteResult.withdrawalIn(executed.result()) != null) {
-                if (world.readsBeforeWrite()) {
-                    history.violate("withdrawn despite read-before-write: " + operation);
-                } else {
-                    history.withdrawn(operation);
-                }
-            }
             for (ExecutedKey key : executed.keys()) {
                 key.applied().stream()
                         .filter(dot -> !key.before().covers(dot))

@@ -32,7 +32,7 @@ class LateFallbackWriteTest {
     private static final Value VALUE = Value.of("old");
     private static final long WAIT_MILLIS_MAX = 60_000;
 
-    private final World world = new World(World.READ_FIRST + 1);
+    private final World world = new World(1);
     private long operations;
 
     @Test

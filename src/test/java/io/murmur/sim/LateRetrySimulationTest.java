@@ -41,13 +41,13 @@ class LateRetrySimulationTest {
     /// A plan raises W to all replicas, and one that has missed an increment executes the next.
     @Test
     void readsEarlierWritesWhileAPlanRaisesTheQuorum() {
-        Simulation.Result result = Simulation.runWithLateRetries(694_020_001_733L, Safeguards.ALL);
+        Simulation.Result result = Simulation.runWithLateRetries(1_020_001_733L, Safeguards.ALL);
         assertEquals(List.of(), result.violations(), result::report);
     }
 
     @Test
     void reportsTheTestAndSeedThatReplayTheRun() {
-        long seed = World.READ_FIRST + 1;
+        long seed = 1;
         String report = Simulation.runWithLateRetries(seed, Safeguards.ALL).report();
         assertTrue(report.endsWith("-Dtest=LateRetrySimulationTest -Dmurmur.seed=" + seed), report);
     }

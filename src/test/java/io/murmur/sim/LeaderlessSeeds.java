@@ -126,7 +126,6 @@ enum LeaderlessSeeds {
         LongStream.concat(
                         LongStream.concat(seeds.stream(), World.halfWithRuns(seeds)), World.someWithLateRetries(seeds))
                 .distinct()
-                .map(seed -> World.mostlyReadingFirst(seeds, seed))
                 .boxed()
                 .gather(Gatherers.windowFixed(BATCH_SEEDS))
                 .forEach(batch -> {

@@ -44,7 +44,6 @@ class LinkedSimulationTest {
     void regionsAgreeAndKeepTheirWrites() {
         Seeds seeds = Seeds.of(12, 150);
         List<LinkedRun.Result> results = SeedPool.get(() -> World.halfWithRuns(seeds)
-                .map(seed -> World.mostlyReadingFirst(seeds, seed))
                 .parallel()
                 .mapToObj(seed -> LinkedRun.run(seed, Safeguards.ALL))
                 .toList());
@@ -66,7 +65,6 @@ class LinkedSimulationTest {
     void regionsKeepValuesThatMove() {
         Seeds seeds = Seeds.of(3, 60);
         List<LinkedRun.Result> results = SeedPool.get(() -> seeds.stream()
-                .map(seed -> World.mostlyReadingFirst(seeds, seed))
                 .parallel()
                 .mapToObj(seed -> LinkedRun.runWithMoves(seed, Safeguards.ALL))
                 .toList());

@@ -24,8 +24,7 @@ class RunsSimulationTest {
     void keepsGuaranteesUnderFaults() {
         LeaderlessSeeds.check(
                 Seeds.of(20, 400),
-                seed -> Simulation.run(
-                        World.withoutMode(seed) < World.RUN_SEEDS ? World.RUN_SEEDS + seed : seed, Safeguards.ALL),
+                seed -> Simulation.run(seed < World.RUN_SEEDS ? World.RUN_SEEDS + seed : seed, Safeguards.ALL),
                 Map.of("runs.ofOneKey", 10_000L, "runs.ofSeveralKeys", 100L));
     }
 

@@ -172,8 +172,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         var settings = new CoordinatorSettings(
                 cluster.options().replicationLimits(),
                 cluster.safeguards(),
-                new ConversionSettings(rowLimits.headElements(), conversionPauseMillis),
-                cluster.world().readsBeforeWrite());
+                new ConversionSettings(rowLimits.headElements(), conversionPauseMillis));
         // The correlation ids of a real coordinator never look like those of a lane.
         long boot = cluster.limit() == null ? random.nextLong() : DialogueTable.requesterOf(random.nextLong(), 0);
         ActorId actor = new ActorId(self.node(), self.incarnation());

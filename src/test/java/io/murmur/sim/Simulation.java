@@ -257,7 +257,7 @@ public final class Simulation {
     static Result runWithLateRetries(long seed, Safeguards safeguards) {
         boolean moves = seed % 2 == 1;
         boolean isUpgrade = seed % 5 == 4;
-        Simulation simulation = new SplittableRandom(World.withoutMode(seed))
+        Simulation simulation = new SplittableRandom(seed)
                 .longs(World.RETRY_SEEDS, World.RETRY_SEEDS + World.RUN_SEEDS)
                 .mapToObj(drawn -> new Simulation(drawn, safeguards, moves, false, !isUpgrade, Load.PLAIN))
                 .filter(drawn -> moves || drawn.options.losesDataDirectory())
@@ -283,7 +283,7 @@ public final class Simulation {
 
     /// Runs a simulation with collections, which clients also replace as a whole.
     static Result runWithContentWrites(long seed, Safeguards safeguards) {
-        Simulation simulation = new SplittableRandom(World.withoutMode(seed))
+        Simulation simulation = new SplittableRandom(seed)
                 .longs()
                 .mapToObj(drawn -> new Simulation(drawn, safeguards, seed % SEEDS_PER_MOVING_RUN == 9, false))
                 .filter(drawn -> drawn.options.changesElements())
@@ -327,7 +327,7 @@ public final class Simulation {
     /// Runs a sloppy namespace through repeated [Outages]. The seeds take turns with plain writes, programs and rows.
     static Result runWithOutages(long seed, Safeguards safeguards) {
         Load load = seed % 3 == 0 ? Load.PLAIN : Load.PROGRAMS;
-        Simulation simulation = new SplittableRandom(World.withoutMode(seed))
+        Simulation simulation = new SplittableRandom(seed)
                 .longs()
                 .mapToObj(drawn ->
                         new Simulation(drawn, safeguards, seed % SEEDS_PER_MOVING_PROGRAMS == 0, false, true, load))
@@ -346,7 +346,6 @@ public final class Simulation {
 
     /// Makes this run take its mode from the seed that its test has chosen, and report that seed.
     private void markDrawnFrom(long testSeed, String label) {
-        world.takeModeOf(testSeed);
         seed = testSeed;
         variant = label;
     }
@@ -434,7 +433,6 @@ public final class Simulation {
                         + (cluster.limit() == null ? "" : EVICTING)
                         + variant
                         + (log == null ? "" : EXECUTING)
-                        + (world.readsBeforeWrite() ? "" : ", without read-before-write")
                         + (usesRows() ? WITH_ROWS + nodes.getFirst().rowLimits() : ""),
                 world.traceHash(),
                 world.resultHash(),

@@ -25,14 +25,9 @@ public final class World {
 
     private boolean copiesOperations;
     private final boolean retriesLate;
-    /// Adding this to a seed gives the same run with `read-before-write = on`, the default. Other seeds run with `off`.
-    /// It is a multiple of the numbers up to 12, so it changes nothing that a simulation chooses by a remainder.
-    public static final long READ_FIRST = 693 * RUN_SEEDS;
-
     private final boolean usesRuns;
     private final EventQueue queue = new EventQueue();
     private final SplittableRandom random;
-    private boolean readsBeforeWrite;
     private long now;
     private long trace = 0x9E3779B97F4A7C15L;
     private long results;
@@ -40,8 +35,6 @@ public final class World {
     private long stallsEndNanos;
 
     public World(long seed) {
-        takeModeOf(seed);
-        seed = withoutMode(seed);
         this.random = new SplittableRandom(seed);
         this.usesRuns = seed >= RUN_SEEDS;
         this.retriesLate = seed >= RETRY_SEEDS;
@@ -74,25 +67,6 @@ public final class World {
     /// See [#RETRY_SEEDS].
     public boolean retriesLate() {
         return retriesLate;
-    }
-
-    /// Adds [#READ_FIRST] to seven of 13 seeds of a range, unless the user replays one.
-    public static long mostlyReadingFirst(Seeds range, long seed) {
-        return range.isReplay() || seed >= READ_FIRST || seed % 13 % 2 == 1 ? seed : READ_FIRST + seed;
-    }
-
-    /// Returns the seed without [#READ_FIRST].
-    static long withoutMode(long seed) {
-        return seed / READ_FIRST == 1 ? seed - READ_FIRST : seed;
-    }
-
-    /// Sets `read-before-write` as `seed` says. A run whose own seed was drawn from `seed` calls this before its start.
-    void takeModeOf(long seed) {
-        readsBeforeWrite = withoutMode(seed) != seed;
-    }
-
-    public boolean readsBeforeWrite() {
-        return readsBeforeWrite;
     }
 
     public boolean usesRuns() {

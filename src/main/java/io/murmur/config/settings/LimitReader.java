@@ -180,11 +180,7 @@ final class LimitReader {
                 coordinator.integer("void-attempts-max", 1, 100_000),
                 (int) coordinator.size("change-saves-min", 0, 16 * MIB),
                 coordinator.size("read-bytes-max", MIB, TIB));
-        return new CoordinatorSettings(
-                limits,
-                Safeguards.ALL,
-                ConversionSettings.of(replica.rows()),
-                coordinator.choice("read-before-write", NamespaceReader.SWITCHES));
+        return new CoordinatorSettings(limits, Safeguards.ALL, ConversionSettings.of(replica.rows()));
     }
 
     int coordinators() {

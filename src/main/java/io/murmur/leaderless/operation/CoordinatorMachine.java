@@ -643,7 +643,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void write(Submission submission, ClientOperation.Put put, Now now) {
         Target target = submission.target();
         Level level = targets.writeLevel(put, target);
-        if (!mayTakeFastRoute(put) || settings.mustReadFirst(put, target, level)) {
+        if (!mayTakeFastRoute(put) || CoordinatorSettings.mustReadFirst(put, target, level)) {
             executeInLane(submission, new LaneWork(put, null), now);
         } else if (targets.canReach(level.writeQuorum(), target)) {
             start(target, newWriteMachine(submission, put, level), now);

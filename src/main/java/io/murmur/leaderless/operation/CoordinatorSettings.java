@@ -8,20 +8,16 @@ import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.machine.Safeguards;
 
 /// The settings of a [CoordinatorMachine].
-///
-/// @param readsBeforeWrite whether no write is ever withdrawn, so that no read can show a write that is then refused
-public record CoordinatorSettings(
-        ReplicationLimits limits, Safeguards safeguards, ConversionSettings conversions, boolean readsBeforeWrite) {
+public record CoordinatorSettings(ReplicationLimits limits, Safeguards safeguards, ConversionSettings conversions) {
     public CoordinatorSettings(ReplicationLimits limits, Safeguards safeguards) {
-        this(limits, safeguards, ConversionSettings.DEFAULT, true);
+        this(limits, safeguards, ConversionSettings.DEFAULT);
     }
 
     /// Returns whether a write must read a quorum first, because an acknowledgement on the fast route could show
     /// that it must be refused. That cannot happen if it replaces the key, or if the local replica is a quorum by
     /// itself. Clients retry only writes that replace the key.
-    boolean mustReadFirst(ClientOperation.Put put, Target target, Level level) {
-        return readsBeforeWrite
-                && !put.mutation().replacesKey()
+    static boolean mustReadFirst(ClientOperation.Put put, Target target, Level level) {
+        return !put.mutation().replacesKey()
                 && put.tries() == AttemptCount.ONLY
                 && target.voters().count(target.self()::equals) < level.writeQuorum();
     }

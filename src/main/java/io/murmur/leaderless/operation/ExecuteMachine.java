@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A plain write that [must read first][CoordinatorSettings#mustReadFirst] begins here, unless [Runs] serves it. It
 /// can also come from the fast route ([WriteMachine]). If it already has events, the acknowledgements of its quorum
-/// replace the read of step 1, and step 2 corrects these events ([FirstRound]).
+/// replace the read of step 1, and step 2 repeats the write ([FirstRound]).
 ///
 /// If a script uses undeclared keys, step 2 has no effect, and steps 1 and 2 are repeated with them ([KeyDiscovery]).
 ///
@@ -120,7 +120,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
         FirstRound first = work.firstRound();
-        if (first != null && work.operation() instanceof ClientOperation.Put put && !first.needsRead(put.mutation())) {
+        if (first != null && work.operation() instanceof ClientOperation.Put put) {
             if (!first.hasOnlyHistory()) {
                 mergeLocally(put.key(), first.reported());
             }

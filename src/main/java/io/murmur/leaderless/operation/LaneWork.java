@@ -1,7 +1,6 @@
 package io.murmur.leaderless.operation;
 
 import io.murmur.leaderless.operation.message.ClientOperation;
-import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -11,7 +10,6 @@ import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.FirstRound;
-import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.leaderless.value.type.collection.ElementChange;
 import io.murmur.leaderless.version.VersionVector;
@@ -60,12 +58,9 @@ record LaneWork(ClientOperation.OfKey operation, @Nullable FirstRound firstRound
     /// @param context the events that the operation has seen or created
     Outcome toOutcome(ReplicaReply.Executed executed, VersionVector context) {
         if (operation instanceof ClientOperation.Put put) {
-            Refusal withdrawal = WriteResult.withdrawalIn(executed.result());
             WriteResult result = WriteResult.decode(executed.result());
-            return withdrawal != null
-                    ? new Outcome.Failed(Failure.fromCreateRefusal(withdrawal))
-                    : new Outcome.Written(
-                            pastForClient(put, executed.keys().getFirst().object()), result.existed(), result.number());
+            return new Outcome.Written(
+                    pastForClient(put, executed.keys().getFirst().object()), result.existed(), result.number());
         }
         return executed.result().length() == 0 && !operation.isWrite()
                 ? new Outcome.Read(executed.keys().getFirst().object())

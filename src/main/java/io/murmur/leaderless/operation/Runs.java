@@ -77,7 +77,6 @@ final class Runs {
     }
 
     private final RequestTable requests;
-    private final CoordinatorSettings settings;
     private final ReplicationLimits limits;
     private final Safeguards safeguards;
     private final Coordinator coordinator;
@@ -96,7 +95,6 @@ final class Runs {
 
     Runs(RequestTable requests, CoordinatorSettings settings, Coordinator coordinator, TracedOutputs out) {
         this.requests = requests;
-        this.settings = settings;
         this.limits = settings.limits();
         this.safeguards = settings.safeguards();
         this.coordinator = coordinator;
@@ -126,7 +124,7 @@ final class Runs {
         RunPlan write = plan.write();
         if (write != null
                 && operation instanceof ClientOperation.Put put
-                && !settings.mustReadFirst(put, write.target(), write.level())) {
+                && !CoordinatorSettings.mustReadFirst(put, write.target(), write.level())) {
             plan = write;
         }
         join(new RunKey(ticket, operation, element, plan, requests.nextCorrelation(), now), turn, now);

@@ -37,11 +37,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// 1. The local replica decides alone. It creates an *event*, which is the record of the write, and makes it durable.
 /// 2. [Replication] sends the event to the other replicas.
-/// 3. When W replicas have made the event durable, the result stands **unless one of them knew more about the key**.
+/// 3. When W replicas have made the event durable, the result stands. Only a write that replaces the key is
+///    repeated **if one of them knew more about the key**.
 ///
 /// In a `passive` (asynchronous) namespace, the local replica alone is enough.
 ///
-/// The write passes to the general route ([ExecuteMachine]) if a replica knew more, or if the local replica cannot
+/// The write passes to the general route ([ExecuteMachine]) in that case, or if the local replica cannot
 /// decide alone. The local replica cannot decide if the write looks invalid on its own state, if the key is a large
 /// collection, or if the change requires a quorum (`TypeChange.needsQuorum`).
 ///
@@ -74,11 +75,6 @@ final class WriteMachine implements EventCreator {
     private final ReplicationLimits limits;
     private final Safeguards safeguards;
     private final ObjectMerge objectMerge;
-
-    /// Whether the local replica's decision stands, whatever others report. Such a write has read a quorum in its
-    /// run, or began with that replica as its quorum ([CoordinatorSettings#mustReadFirst]). A new epoch may add
-    /// replicas, but must not undo it.
-    private final boolean isDecidedLocally;
 
     private Target target;
     private Level level;
@@ -117,7 +113,6 @@ final class WriteMachine implements EventCreator {
         this.ticket = ticket;
         this.put = put;
         this.objectMerge = new ObjectMerge(safeguards);
-        this.isDecidedLocally = settings.readsBeforeWrite() && !put.mutation().replacesKey();
 
         this.firstAttempt = firstAttemptOf(put, ticket);
         this.replication = new Replication(Replication.FIRST, target, requiredAcks(level, safeguards));
@@ -399,12 +394,13 @@ final class WriteMachine implements EventCreator {
     }
 
     /// Replies, unless the quorum knew more. A write with a causal context supersedes exactly that context, so it
-    /// does not depend on what others knew.
+    /// does not depend on what others knew. Nor does a write that keeps the key's contents. It has read a quorum in
+    /// its run, or began with the local replica as its quorum ([CoordinatorSettings#mustReadFirst]). A new epoch
+    /// may add replicas, but must not undo it.
     private void finish(Now now, Outputs<Outcome> out) {
         StoredObject object = replication.object();
-        boolean mustBeComplete = !isDecidedLocally
-                && (put.past() == null || !put.mutation().replacesKey())
-                && safeguards.has(Safeguard.SUPERSEDE_ROUND);
+        boolean mustBeComplete =
+                put.mutation().replacesKey() && put.past() == null && safeguards.has(Safeguard.SUPERSEDE_ROUND);
         ReplicaReply.EventCreated event = created;
         if (event == null) {
             finishEarlierAttempt(mustBeComplete, now, out);

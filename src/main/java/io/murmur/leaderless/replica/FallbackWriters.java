@@ -66,13 +66,4 @@ final class FallbackWriters {
     static boolean replacesAll(ReplicaRequest.CreateEvent request) {
         return request.mutation().replacesKey() && request.past() == null;
     }
-
-    /// Returns whether the request is the second round of a write whose first event may have another writer. It must
-    /// be refused, because a writer corrects only its own sums.
-    static boolean continuesEarlierWriter(ReplicaDraft replica, ReplicaRequest.Change request) {
-        return request instanceof ReplicaRequest.ExecuteWrite write
-                && write.firstRound() != null
-                && !write.mutation().replacesKey()
-                && (replica.hasRenewedWriter() || replica.state().mayPrecedeWriter(write.operation()));
-    }
 }

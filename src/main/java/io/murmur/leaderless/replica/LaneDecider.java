@@ -164,10 +164,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                         loaded.from(), new ReplicaReply.StaleEpoch(routing.correlation(), routing.partition(), epoch));
             } else if (replica == null
                     || !isAllowedForRole(loaded.request(), cluster)
-                    || writesReservedKey(loaded.request())
-                    || (!isReplica
-                            && safeguards.has(Safeguard.ONE_WRITER_PER_WRITE)
-                            && FallbackWriters.continuesEarlierWriter(replica, loaded.request()))) {
+                    || writesReservedKey(loaded.request())) {
                 draft.refuse(loaded, Refusal.NOT_AN_OWNER);
             } else if (refusal != null) {
                 draft.refuse(loaded, refusal);

@@ -61,21 +61,11 @@ public final class OperationWindow {
     }
 
     public boolean contains(OperationId operation) {
-        return containsSince(operation, first);
-    }
-
-    /// Returns the position that the next id gets. Positions are not stored on disk.
-    long nextPosition() {
-        return end;
-    }
-
-    /// Returns whether the window holds `operation` at the position `since` or a later one.
-    boolean containsSince(OperationId operation, long since) {
         long position = first == end ? 0 : chainHeads[hashOf(operation)];
         while (position >= first) {
             int index = ringIndexOf(position);
             if (ring[index] == operation.origin() && ring[index + 1] == operation.sequence()) {
-                return position >= since;
+                return true;
             }
             position = ring[index + 2];
         }

@@ -15,13 +15,12 @@ import io.murmur.leaderless.value.type.collection.AddToElement;
 import io.murmur.leaderless.value.type.collection.ElementChange;
 import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.machine.Key;
-import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Executes a plain write, such as `INCR` or `HSET`, on the general route. The replica has already merged the state
-/// of a quorum. If the fast route has already created an event for the write, [FirstRound] says what is left to do.
+/// of a quorum. If the fast route has already created an event for the write, see [FirstRound].
 final class PlainWrite {
 
     private final WriteDraft draft;
@@ -30,9 +29,6 @@ final class PlainWrite {
     private final ReplicaRequest.ExecuteWrite request;
     private final Terms terms;
     private WriteResult result = new WriteResult(false, 0);
-
-    /// Why the events of the first round were withdrawn, or null.
-    private @Nullable Refusal withdrawal;
 
     PlainWrite(WriteDraft draft, ReplicaRequest.ExecuteWrite request) {
         FirstRound first = request.firstRound();
@@ -50,9 +46,7 @@ final class PlainWrite {
     Refusal apply() {
         FirstRound first = request.firstRound();
         if (first != null) {
-            return draft.missesCopies(key, terms.past())
-                    ? Refusal.BEHIND
-                    : complete(first, first.before(terms.merge()));
+            return draft.missesCopies(key, terms.past()) ? Refusal.BEHIND : complete(first);
         } else if (mutation instanceof ConvertHead step) {
             result = draft.convert(key, step);
             return null;
@@ -64,40 +58,11 @@ final class PlainWrite {
                 : draft.apply(key, mutation, request.past());
     }
 
-    private @Nullable Refusal complete(FirstRound first, StoredObject before) {
-        StoredObject current = draft.current(key);
-        boolean isLarge = mutation instanceof ElementChange
-                && current.hasRows()
-                && terms.isEnabled(Safeguard.REPEAT_CHANGE_ON_ROWS);
-        // Use the time of the first round. The key may have expired since then, and the increment belongs to the
-        // value from before the expiry.
-        RowEdit rows = draft.editOf(key).at(terms.wallMillis());
-        result = first.resultOf(mutation, before, current, terms);
-        withdrawal = first.refusalOf(mutation, before, terms);
-        if (withdrawal == null && isLarge && rows.refusalOf(mutation) == Refusal.NOT_A_NUMBER) {
-            withdrawal = Refusal.NOT_A_NUMBER;
-        }
-        if (withdrawal != null) {
-            return draft.amend(key, mutation, 1, events -> first.withdraw(mutation, before, current, events, terms));
-        } else if (mutation.replacesKey()) {
-            return draft.apply(key, mutation, first.past());
-        } else if (isLarge && !mutation.isIncrement()) {
-            return applyToRows((ElementChange) mutation, before);
-        }
-        Refusal refusal = first.isComplete(mutation, before, current, draft.nextEvents(mutation.events()), terms)
-                ? null
-                : draft.amend(
-                        key,
-                        mutation,
-                        mutation.events(),
-                        events -> first.redo(mutation, before, current, events, terms));
-        if (isLarge && mutation instanceof AddToElement increment) {
-            result = new WriteResult(result.existed(), rows.numberAfter(increment));
-        }
-        return refusal;
+    private @Nullable Refusal complete(FirstRound first) {
+        result = first.resultOf(mutation, draft.current(key), terms);
+        return draft.apply(key, mutation, first.past());
     }
 
-    /// @param head the head without the events of this write
     private @Nullable Refusal applyToRows(ElementChange change, StoredObject head) {
         RowEdit rows = draft.editOf(key);
         Set<Value> existing = change.existingIn(head, terms.wallMillis());
@@ -114,6 +79,6 @@ final class PlainWrite {
     }
 
     Value result() {
-        return result.encode(withdrawal);
+        return result.encode();
     }
 }

@@ -31,8 +31,6 @@ public final class ReplicaState {
     private final PartitionClock purgeFloor = new PartitionClock();
     private ActorId self;
     private DroppedKeys droppedKeys = new DroppedKeys();
-    /// The position in [#operations] at which the writer last changed, or 0.
-    private long renewalPosition;
 
     private boolean isPartlyDropped;
     private boolean hasHandedOff;
@@ -116,7 +114,6 @@ public final class ReplicaState {
             lastCounter = 0;
             leaseCeiling = 0;
             droppedKeys = new DroppedKeys();
-            renewalPosition = operations.nextPosition();
         }
     }
 
@@ -171,11 +168,6 @@ public final class ReplicaState {
     /// Returns the writer id of the next generation.
     ActorId nextWriter() {
         return firstWriter.inGeneration(generation() + 1);
-    }
-
-    /// Returns whether an earlier writer may have created the first event of `operation`.
-    boolean mayPrecedeWriter(OperationId operation) {
-        return renewalPosition > 0 && !operations.containsSince(operation, renewalPosition);
     }
 
     /// Returns whether `dot` belongs to the node's current incarnation, but this replica has not created it.

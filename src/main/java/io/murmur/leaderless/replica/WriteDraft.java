@@ -154,20 +154,6 @@ final class WriteDraft implements RowEdit.Draft {
         return new HeadConversion(this, key, collectionOf(key).local(), context.rows(), terms).apply(step);
     }
 
-    /// Corrects the events that `write` has created in an earlier batch, or returns why the replica may not.
-    @Nullable
-    Refusal amend(Key key, Mutation write, int count, Function<NewEvents, StoredObject> change) {
-        Refusal refusal =
-                replica.mayHaveHandedOff(key, current(key), context.batch().cluster())
-                        ? Refusal.NOT_AN_OWNER
-                        : context.batch().refusalFor(write);
-        if (refusal == null) {
-            hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
-            change(key, count, change);
-        }
-        return refusal;
-    }
-
     /// Returns why this replica may not write a page of a copy, or null if it may.
     @Nullable
     Refusal refusalToCopy(Key key) {
@@ -314,7 +300,7 @@ final class WriteDraft implements RowEdit.Draft {
     }
 
     /// Returns the events that the next change would get.
-    NewEvents nextEvents(int count) {
+    private NewEvents nextEvents(int count) {
         List<Dot> dots = new ArrayList<>(count);
         while (dots.size() < count) {
             dots.add(new Dot(replica.self(), lastCounter + 1 + dots.size()));

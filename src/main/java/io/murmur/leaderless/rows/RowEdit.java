@@ -91,11 +91,6 @@ public final class RowEdit {
         this.terms = terms;
     }
 
-    /// Returns an edit that judges expiry at another time.
-    public RowEdit at(long wallMillis) {
-        return new RowEdit(draft, owner, terms.at(wallMillis));
-    }
-
     /// Returns whether a write must be applied by this class.
     ///
     /// @param headElements see [RowLimits#headElements]

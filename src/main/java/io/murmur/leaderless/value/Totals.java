@@ -58,12 +58,6 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         return null;
     }
 
-    /// Returns whether the increment `event` of a sum has been superseded.
-    public boolean hasSuperseded(Sibling sum, Dot event) {
-        Entry superseded = supersededPartOf(sum);
-        return superseded != null && superseded.dot.counter() >= event.counter();
-    }
-
     /// Returns the earliest event that can belong to what is left of a value. A write may have superseded the first
     /// events of a sum or a span, which its writer has continued.
     Dot firstKeptEventOf(Sibling value) {
@@ -76,16 +70,6 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
             return new Dot(last.actor(), cut == null ? sum.since() : Math.min(cut.dot.counter() + 1, last.counter()));
         }
         return last;
-    }
-
-    /// Returns whether the increments of a sum that have not been superseded add up to 0.
-    public boolean leavesNothingOf(Sibling sum) {
-        Entry superseded = Objects.requireNonNullElse(supersededPartOf(sum), new Entry(sum.dot(), 0));
-        return sum.part() instanceof RunningTotal count
-                && count.total() == superseded.total
-                && Decimals.add(count.fraction(), BigDecimal.ZERO)
-                                .compareTo(Decimals.add(superseded.fraction, BigDecimal.ZERO))
-                        == 0;
     }
 
     private @Nullable Entry supersededPartOf(Sibling sum) {

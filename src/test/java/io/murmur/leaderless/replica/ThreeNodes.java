@@ -85,7 +85,7 @@ public final class ThreeNodes {
     }
 
     ThreeNodes(String key, boolean isLarge, Safeguards safeguards, ConversionSettings conversions) {
-        this(key, isLarge, new CoordinatorSettings(ReplicationLimits.DEFAULT, safeguards, conversions, true));
+        this(key, isLarge, new CoordinatorSettings(ReplicationLimits.DEFAULT, safeguards, conversions));
     }
 
     public ThreeNodes(String key, boolean isLarge, CoordinatorSettings settings) {

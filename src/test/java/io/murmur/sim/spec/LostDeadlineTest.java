@@ -17,7 +17,7 @@ class LostDeadlineTest {
 
     private static final long LIFETIME_MILLIS = 1_000;
 
-    private final World world = new World(World.READ_FIRST + 1);
+    private final World world = new World(1);
     private final TestedKey key = new TestedKey("key", Family.QUOTA, world.stream());
 
     @Test

@@ -70,8 +70,7 @@ final class SequentialClient {
         } else if (answer.replies() == null) {
             findings.count("G11.refused");
         } else {
-            boolean mayBeFast = route == Connection.Route.PLAIN
-                    && (first.verb() == Verb.DEL || !cluster.world().readsBeforeWrite());
+            boolean mayBeFast = route == Connection.Route.PLAIN && first.verb() == Verb.DEL;
             boolean mayMiscount = isOutdated && cluster.shape().isLossy() && mayBeFast;
             Predicate<List<String>> isAllowed = expected -> expected.equals(answer.texts())
                     || (mayMiscount && countsRemoved(first.verb(), expected.getFirst(), answer.toString()));

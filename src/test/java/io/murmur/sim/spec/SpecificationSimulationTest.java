@@ -91,7 +91,7 @@ class SpecificationSimulationTest {
     void sumOfAnEarlierDeleteDoesNotStandForALaterOne() {
         PinnedSeed.assertNeeds(
                 Safeguard.CONFIRM_DELETED_SUMS,
-                693_006_010_346L,
+                6_010_346L,
                 (seed, safeguards) ->
                         List.copyOf(OverlapRun.run(seed, safeguards).kinds()));
     }
@@ -101,7 +101,7 @@ class SpecificationSimulationTest {
     void sumsOfARenameSurviveAMove() {
         PinnedSeed.assertNeeds(
                 Safeguard.HOLD_SUMS_AT_STAYING_REPLICA,
-                693_010_900_523L,
+                10_900_523L,
                 (seed, safeguards) ->
                         List.copyOf(OverlapRun.run(seed, safeguards).kinds()));
     }
@@ -118,7 +118,7 @@ class SpecificationSimulationTest {
     /// In this seed, all copies fail. The target never exists, so only its purge frees their rows.
     @Test
     void rowsOfFailedCopiesToANewKeyAreFreed() {
-        Findings findings = CopyRun.run(694_005_000_052L, Safeguards.ALL);
+        Findings findings = CopyRun.run(1_005_000_052L, Safeguards.ALL);
         assertEquals(List.of(), findings.kinds(), findings::report);
         assertTrue(findings.checked().get("copies.hiddenValues") > 0, findings::report);
     }
@@ -194,7 +194,6 @@ class SpecificationSimulationTest {
             List<String> rare) {
         var all = new Findings("all seeds");
         World.halfWithRuns(seeds)
-                .map(seed -> World.mostlyReadingFirst(seeds, seed))
                 .boxed()
                 .gather(Gatherers.windowFixed(BATCH_SEEDS))
                 .forEach(batch -> SeedPool.get(() -> batch.parallelStream()

@@ -122,7 +122,7 @@ public final class Addition {
     ///   They stay while their times keep another value alive;
     /// - pending deadlines that apply to no live value, because they belong to an earlier life of the key;
     /// - expired values beyond the limits.
-    static Predicate<Sibling> obsoleteIn(StoredObject current, Terms terms) {
+    private static Predicate<Sibling> obsoleteIn(StoredObject current, Terms terms) {
         Predicate<Sibling> isLost = current.lostToLastWriter(terms.conflict());
         List<Sibling> pending = current.expiries().isEmpty() || !terms.isEnabled(Safeguard.NEW_KEY_DROPS_DEADLINE)
                 ? List.of()

@@ -77,8 +77,7 @@ public record Terms(
     }
 
     /// Returns whether the next increment may be added to a count, instead of starting a new one. A count that only a
-    /// concurrent deadline keeps alive is not continued, because that deadline may still be withdrawn
-    /// ([FirstRound]).
+    /// concurrent deadline keeps alive is not continued, because a node of 0.7 may still withdraw that deadline.
     public boolean mayContinue(Sibling count, StoredObject current) {
         return current.expiryTimeOf(count) > wallMillis
                 && !(current.deadlines().hasPassedFor(count, wallMillis)

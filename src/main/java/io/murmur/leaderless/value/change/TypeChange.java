@@ -27,9 +27,8 @@ public non-sealed interface TypeChange extends Mutation {
         return 0;
     }
 
-    /// Returns whether the replica must know the state of a quorum before it makes this change, because [FirstRound]
-    /// could not correct it afterwards. That is so if the change removes a pending deadline: other replicas may
-    /// have elements that still need it.
+    /// Returns whether the replica must know the state of a quorum before it makes this change. That is so if the
+    /// change removes a pending deadline: other replicas may have elements that still need it.
     default boolean needsQuorum(StoredObject before, StoredObject after, Terms terms) {
         return !before.expiries().isEmpty()
                 && !before.deadlines().pending(terms.wallMillis()).stream().allMatch(event -> after.holds(event.dot()))

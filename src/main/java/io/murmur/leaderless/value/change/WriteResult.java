@@ -4,8 +4,6 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Value;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
 
 /// What the client is told about a plain write.
 ///
@@ -14,26 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 public record WriteResult(boolean existed, long number) {
 
-    /// Encodes the result of the general route.
-    ///
-    /// @param withdrawal why the events of the first round were withdrawn, or null
-    public Value encode(@Nullable Refusal withdrawal) {
-        return Value.ofOwned(new BytesWriter(2 + Long.BYTES)
-                .bytes(Value.of(withdrawal == null ? "" : withdrawal.name()).bytes())
-                .u8(existed ? 1 : 0)
-                .i64(number)
-                .toByteArray());
-    }
-
-    /// Returns the `withdrawal` of an encoded result.
-    public static @Nullable Refusal withdrawalIn(Value encoded) {
-        byte[] name = new BytesReader(encoded.bytes()).bytes();
-        return name.length == 0 ? null : Refusal.valueOf(new String(name, StandardCharsets.US_ASCII));
+    /// Encodes the result of the general route. It never leaves the node.
+    public Value encode() {
+        return Value.ofOwned(
+                new BytesWriter(1 + Long.BYTES).u8(existed ? 1 : 0).i64(number).toByteArray());
     }
 
     public static WriteResult decode(Value encoded) {
         BytesReader in = new BytesReader(encoded.bytes());
-        in.skip(in.count(in.remaining()));
         return new WriteResult(in.u8() == 1, in.i64());
     }
 
