@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests runs and combined writes on three nodes in this process, which have different numbers of lanes. Each client
-/// owns its keys and fields, so it knows every reply. `read-before-write` is off, so that increments join runs too.
+/// owns its keys and fields, so it knows every reply.
 @Execution(ExecutionMode.CONCURRENT)
 final class RunsPathTest {
 
@@ -50,7 +50,6 @@ final class RunsPathTest {
             for (int node = 1; node <= 3; node++) {
                 nodes.configure(node, 3, """
                     murmur { storage.lanes = %d, redis.command-timeout = 1 minute }
-                    murmur.coordinator.read-before-write = off
                     """.formatted(node));
             }
             nodes.start(1, 2, 3);

@@ -1,7 +1,6 @@
 package io.murmur.config.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -100,14 +99,6 @@ final class NodeSettingsTest {
         String problem =
                 Configurations.problemsOf("murmur.ports.behind-proxy.links = 2").getFirst();
         assertTrue(problem.contains("murmur.ports.links") && problem.contains("the port of the proxy"), problem);
-    }
-
-    @Test
-    void readsWhetherWritesReadFirst() throws Exception {
-        String key = "murmur.coordinator.read-before-write";
-        assertTrue(Configurations.read(key + " = on").coordinator().readsBeforeWrite());
-        assertFalse(Configurations.read(key + " = off").coordinator().readsBeforeWrite());
-        assertTrue(Configurations.problemsOf(key + " = sometimes").getFirst().contains(key));
     }
 
     @Test

@@ -124,17 +124,18 @@ class DerivedExpiryTest {
         assertEquals("none", shownAfter(history, false, Safeguards.without(Safeguard.NEW_COUNT_AFTER_PASSED_EXPIRY)));
     }
 
-    /// `a` has missed that the hash is large, so its increment has two rounds.
-    @Test
-    void anIncrementRepliesWithItsNumberIfTheKeyExpiresBetweenItsRounds() {
-        var nodes = TwoRoutesTest.withoutReadBeforeWrite(true, Safeguards.ALL);
+    /// `a` has missed that the hash is large. The increment takes effect when it is executed, after its read.
+    @ParameterizedTest
+    @CsvSource({"0, 164, none", "100, 64, {f=64}"})
+    void anIncrementStartsANewKeyIfTheOldOneExpiresAfterItsRead(long delayMillis, String reply, String shown) {
+        var nodes = new ThreeNodes("k", true, Safeguards.ALL);
         nodes.run("a HINCRBY k f 2;cut a;b HSET k f 100 g 1 h 1;b PEXPIREAT k @50;join");
         int ticket = nodes.submit("a HINCRBY k f 64");
         nodes.deliverUntil(ReplicaRequest.ExecuteWrite.class::isInstance);
-        nodes.advance(100);
-        nodes.run("");
-        assertEquals("164", nodes.replyTo(ticket));
-        assertEquals("none", nodes.shown());
+        nodes.advance(delayMillis);
+        nodes.run("wait 100");
+        assertEquals(reply, nodes.replyTo(ticket));
+        assertEquals(shown, nodes.shown());
     }
 
     /// `a` has missed a renewal, and cannot reach the other replicas to clean up.
@@ -224,7 +225,7 @@ class DerivedExpiryTest {
     @ParameterizedTest
     @CsvSource({"SADD k x, SADD k y, {y}", "SET k 5, INCRBY k 2, 2", "PFADD k x, PFADD k y, about 1"})
     void correctsAnOutdatedCopyDuringAnUpgrade(String create, String add, String shown) {
-        var nodes = TwoRoutesTest.withoutReadBeforeWrite(false, Safeguards.ALL);
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
         nodes.useFeatures(feature -> feature != Feature.DERIVED_EXPIRY);
         nodes.run("a " + create + ";a PEXPIREAT k @500;cut a;b DEL k;join;a " + add);
         assertEquals(shown, nodes.shown());

@@ -16,7 +16,6 @@ import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.TestCluster;
 import io.murmur.encoding.KeyType;
-import io.murmur.leaderless.conversion.ConversionSettings;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -31,9 +30,9 @@ import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.type.collection.PutElements;
-import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
@@ -126,11 +125,8 @@ class ExecuteMachineTest {
     /// With W = N and R = 1, the local replica has every acknowledged write, so there is no read to repeat.
     @Test
     void completesWriteWithoutReadQuorumIfLocalReplicaHasPurgedWhatWasReported() {
-        var settings =
-                new CoordinatorSettings(OperationHarness.LIMITS, Safeguards.ALL, ConversionSettings.DEFAULT, false);
-        coordinator = new CoordinatorMachine(cluster(), NAMESPACES, settings, 5);
         var put = new ClientOperation.Put(
-                Key.of("all:k"), new CounterAdd(1), null, OperationHarness.operation(1), AttemptCount.ONLY, 0);
+                Key.of("all:k"), new Mutation.Delete(), null, OperationHarness.operation(1), AttemptCount.ONLY, 0);
         tell(new CoordinatorInput.Submitted(TICKET, put, 1000, OperationHarness.trace()));
         long write = take(ReplicaRequest.CreateEvent.class, A).routing().correlation();
         var created = new ReplicaReply.EventCreated(write, NEW, List.of(dot(A, 1)), false);

@@ -12,15 +12,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests when a write is visible that only an outdated replica accepts. [ThreeNodes] explains the notation.
+/// Tests that a write is never visible if only an outdated replica would accept it. [ThreeNodes] explains the notation.
 class RefusedWriteTest {
     /// @param history ends with a write that `a` has missed
-    /// @param read a read of the key, whose right reply is `right`. It is `withWrite` if it shows the refused write
-    record Case(String history, String write, String refusal, String read, String right, String withWrite) {}
+    /// @param read a read of the key, whose right reply is `right`
+    record Case(String history, String write, String refusal, String read, String right) {}
 
     static Stream<Case> cases() {
         return Stream.of(
@@ -29,28 +28,26 @@ class RefusedWriteTest {
                         "HINCRBY k f 8",
                         "NOT_A_NUMBER",
                         "HGET k f",
-                        "1.5",
-                        "9.5"),
+                        "1.5"),
                 new Case(
                         "a SADD k x;cut a;b PEXPIREAT k @50;wait 100",
                         "PEXPIREAT k @900",
                         "NO_SUCH_KEY",
                         "SISMEMBER k x",
-                        "0",
-                        "1"),
-                new Case("cut a;b SET k text", "SADD k x", "WRONG_TYPE", "TYPE k", "string", "set"),
-                new Case("cut a;b SADD k x", "PFADD k y", "WRONG_TYPE", "TYPE k", "set", "string"));
+                        "0"),
+                new Case("cut a;b SET k text", "SADD k x", "WRONG_TYPE", "TYPE k", "string"),
+                new Case("cut a;b SADD k x", "PFADD k y", "WRONG_TYPE", "TYPE k", "set"));
     }
 
     @ParameterizedTest
     @MethodSource("cases")
-    void isNeverStoredIfWritesReadFirst(Case tried) {
+    void isNeverStored(Case tried) {
         assertNeverStored(tried, new ThreeNodes("k", false, Safeguards.ALL));
     }
 
     @ParameterizedTest
     @MethodSource("cases")
-    void isNeverStoredIfRunsReadFirst(Case tried) {
+    void isNeverStoredByARun(Case tried) {
         assertNeverStored(tried, new ThreeNodes("k", false, Safeguards.ALL).withRuns());
     }
 
@@ -67,28 +64,9 @@ class RefusedWriteTest {
         }
     }
 
-    /// The acknowledgements are lost, so `a` does not know yet that it must refuse the write.
-    @ParameterizedTest
-    @MethodSource("cases")
-    void isOtherwiseVisibleOnlyUntilItsReply(Case tried) {
-        var nodes = TwoRoutesTest.withoutReadBeforeWrite(false, Safeguards.ALL);
-        nodes.run(tried.history() + ";join");
-        int write = nodes.submit("a " + tried.write());
-        nodes.deliverUntil(message -> message instanceof ReplicaReply.Stored(_, var beyond) && beyond.isKnown());
-        nodes.loseMessages();
-        assertEquals(tried.withWrite(), nodes.run("b " + tried.read()));
-        assertEquals("no reply", nodes.replyTo(write));
-
-        nodes.run("wait 250");
-        assertEquals(tried.refusal(), nodes.replyTo(write));
-        for (String node : List.of("a", "b", "c")) {
-            assertEquals(tried.right(), nodes.run(node + " " + tried.read()), node);
-        }
-    }
-
     /// The fraction is added after the increment was stored, but before its writer has an acknowledgement.
     @Test
-    void isNotRefusedBecauseOfALaterWriteIfWritesReadFirst() {
+    void isNotRefusedBecauseOfALaterWrite() {
         var nodes = new ThreeNodes("k", false, Safeguards.ALL);
         int write = nodes.submit("a HINCRBY k f 8");
         nodes.deliverUntil(ReplicaReply.Stored.class::isInstance);
@@ -101,10 +79,9 @@ class RefusedWriteTest {
     }
 
     /// The `SET` follows the removal, but the first acknowledgement that `a` gets reports it.
-    @ParameterizedTest
-    @CsvSource({"true, 1", "false, WRONG_TYPE"})
-    void aVisibleRemovalIsRefusedOnlyIfWritesDoNotReadFirst(boolean readsFirst, String reply) {
-        var nodes = nodesThatReadFirst(readsFirst);
+    @Test
+    void aVisibleRemovalIsNotRefused() {
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
         nodes.run("a SADD k x y");
         int removal = nodes.submit("a SREM k x");
         nodes.deliverUntil(message ->
@@ -114,29 +91,21 @@ class RefusedWriteTest {
         assertEquals("0", nodes.run("cut a;b SISMEMBER k x"));
         assertEquals("no reply", nodes.replyTo(removal));
         nodes.run("b SET k text;join;wait 250");
-        assertEquals(List.of(reply, "text"), List.of(nodes.replyTo(removal), nodes.shown()));
+        assertEquals(List.of("1", "text"), List.of(nodes.replyTo(removal), nodes.shown()));
     }
 
-    /// `c` has missed the set, so its `HSET` is refused. Without reading first, that `HSET` is visible for a moment
-    /// and refuses the `SADD`, whose withdrawal cannot restore the element that it has replaced.
-    @ParameterizedTest
-    @CsvSource({"true, 0, {x y}", "false, WRONG_TYPE, {y}"})
-    void aReplacedElementIsSafeOnlyIfWritesReadFirst(boolean readsFirst, String reply, String shown) {
-        var nodes = nodesThatReadFirst(readsFirst);
+    /// `c` has missed the set, so its `HSET` is refused. If it were visible for a moment, it would refuse the `SADD`.
+    @Test
+    void doesNotCauseTheRefusalOfAnotherWrite() {
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
         nodes.run("cut c;a SADD k x y;cut a");
         int other = nodes.submit("c HSET k f 1");
         nodes.deliverUntil(message -> message instanceof ReplicaReply.Stored(_, var beyond) && beyond.isKnown());
         nodes.loseMessages();
 
-        assertEquals(reply, nodes.run("cut c;a SADD k x"));
+        assertEquals("0", nodes.run("cut c;a SADD k x"));
         nodes.run("join;wait 250;heal");
-        assertEquals(List.of("WRONG_TYPE", shown), List.of(nodes.replyTo(other), nodes.shown()));
-    }
-
-    private static ThreeNodes nodesThatReadFirst(boolean readsFirst) {
-        return readsFirst
-                ? new ThreeNodes("k", false, Safeguards.ALL)
-                : TwoRoutesTest.withoutReadBeforeWrite(false, Safeguards.ALL);
+        assertEquals(List.of("WRONG_TYPE", "{x y}"), List.of(nodes.replyTo(other), nodes.shown()));
     }
 
     @Test

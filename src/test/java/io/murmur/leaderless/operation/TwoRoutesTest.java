@@ -1,118 +1,167 @@
 package io.murmur.leaderless.operation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.murmur.leaderless.conversion.ConversionSettings;
 import io.murmur.leaderless.replica.ThreeNodes;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the two routes of a plain write on real coordinators and lanes. [ThreeNodes] explains the notation.
 class TwoRoutesTest {
-    private final ThreeNodes nodes = withoutReadBeforeWrite(false, Safeguards.ALL);
+    private final ThreeNodes nodes = new ThreeNodes("k", false, Safeguards.ALL);
 
     /// All replicas know the first column, and `a` misses the second. Then `a` executes a command, which must have the
-    /// reply and the effect that it has in Redis. If a safeguard is named, the result is wrong without it.
+    /// reply and the effect that it has in Redis.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        ''                               | b SET k 1                    | SET k 2         | OK           | 2           |
-        ''                               | b SET k 1                    | DEL k           | 1            | none        | SUPERSEDE_ROUND
-        a SET k 1                        | b DEL k                      | DEL k           | 0            | none        |
-        ''                               | b SADD k x y z               | DEL k           | 1            | none        |
-        a SET k 1                        | b PEXPIREAT k @500           | SET k 2         | OK           | 2           |
-        a SET k 1                        | b PEXPIREAT k @500           | SET k 2 KEEPTTL | OK           | 2 @500      |
-        a SET k 1 PXAT @500              | b PERSIST k                  | SET k 2 KEEPTTL | OK           | 2           |
-        ''                               | b SET k 1                    | PEXPIREAT k @500 | 1           | 1 @500      | CONFIRM_REJECTION
-        ''                               | ''                           | PEXPIREAT k @500 | NO_SUCH_KEY | none        |
-        a SET k 1                        | b DEL k                      | PEXPIREAT k @500 | NO_SUCH_KEY | none        |
-        a SET k 1                        | b SET k 2                    | PEXPIREAT k @500 | 1           | 2 @500      |
-        a SET k 1                        | b PEXPIREAT k @900           | PEXPIREAT k @500 | 1           | 1 @500      | REDO_ON_QUORUM_STATE
-        a SET k 1;a PEXPIREAT k @700     | b PEXPIREAT k @50;wait 100   | PEXPIREAT k @900 | NO_SUCH_KEY | none        | WITHDRAW_REFUSED_WRITE
-        a SET k 1;a PEXPIREAT k @700     | b PEXPIREAT k @200;wait 100  | PEXPIREAT k @900 | 1           | 1 @900      |
-        a SET k 1;a PEXPIREAT k @700     | b PEXPIREAT k @50;b PEXPIREAT k @400;wait 100 | PEXPIREAT k @900 | 1 | 1 @900 |
-        a SADD k x y;a PEXPIREAT k @700  | b PEXPIREAT k @50;wait 100;b SADD k z | PEXPIREAT k @900 | 1  | {z} @900    |
-        ''                               | b INCRBY k 20                | INCRBY k 5      | 25           | 25          |
-        a INCRBY k 3                     | b DEL k                      | INCRBY k 5      | 5            | 5           |
-        a INCRBY k 3                     | b PEXPIREAT k @500           | INCRBY k 5      | 8            | 8 @500      |
-        a HINCRBY k f 3                  | b PEXPIREAT k @500           | HINCRBY k f 5   | 8            | {f=8} @500  |
-        a HSET k f 1                     | b PEXPIREAT k @500           | HSET k f 2      | 0            | {f=2} @500  |
-        a SADD k x                       | b PEXPIREAT k @500           | SADD k x        | 0            | {x} @500    |
-        a SADD k x                       | b PEXPIREAT k @500           | SREM k x        | 1            | none        |
-        a SADD k x                       | b PEXPIREAT k @500;b SADD k x | SADD k x       | 0            | {x} @500    |
-        a INCRBY k 3                     | b SET k 10                   | INCRBY k 5      | 15           | 15          |
-        a INCRBY k 3                     | b PEXPIREAT k @50;wait 100   | INCRBY k 5      | 5            | 5           | REDO_ON_QUORUM_STATE
-        a SET k 3 PXAT @50               | b PERSIST k;wait 100         | INCRBY k 5      | 8            | 8           |
-        ''                               | b SET k 0 PXAT @500          | INCRBY k 5      | 5            | 5 @500      |
-        a SET k 5 PXAT @500              | b DEL k                      | INCRBY k 1      | 1            | 1           |
-        ''                               | b SET k text                 | INCRBY k 5      | NOT_A_NUMBER | text        | WITHDRAW_REFUSED_WRITE
-        a SET k text                     | b SET k 1                    | INCRBY k 5      | 6            | 6           | CONFIRM_REJECTION
-        a SET k text                     | ''                           | INCRBY k 5      | NOT_A_NUMBER | text        |
-        a INCRBY k 3                     | b DEL k;b SADD k x y         | INCRBY k 5      | WRONG_TYPE   | {x y}       |
-        a HINCRBY k f 7                  | b HDEL k f;b HSET k g 1      | HINCRBY k f 2   | 2            | {f=2 g=1}   |
-        a HSET k e 1                     | b HSET k g 1 f 10            | HINCRBY k f 2   | 12           | {e=1 f=12 g=1} |
-        a HSET k e 1                     | b HSET k g 1 f text          | HINCRBY k f 2   | NOT_A_NUMBER | {e=1 f=text g=1} |
-        a HINCRBY k f 7                  | b PEXPIREAT k @50;wait 100   | HINCRBY k f 5   | 5            | {f=5}       |
-        a HSET k f 1                     | b HPEXPIREAT k @50 FIELDS 1 f | HINCRBY k f 5  | 6            | {f=6}       | ADD_ONCE
-        a HSET k g 2;a PEXPIREAT k @50   | wait 100;b HINCRBY k f 8     | HINCRBY k f 16  | 24           | {f=24}      |
-        ''                               | b SADD k w x                 | SADD k x        | 0            | {w x}       |
-        a SADD k x                       | b SADD k y                   | SADD k x z      | 1            | {x y z}     |
-        a SADD k w x                     | b SREM k x                   | SADD k x        | 1            | {w x}       |
-        ''                               | b HSET k e 1 f old           | HSET k f new    | 0            | {e=1 f=new} |
-        ''                               | b SADD k w x                 | SREM k x        | 1            | {w}         | SUPERSEDE_ROUND
-        ''                               | b SADD k x                   | SREM k x        | 1            | none        | REDO_ON_QUORUM_STATE
-        ''                               | b SADD k y                   | SREM k x        | 0            | {y}         |
-        a SADD k w x                     | b SREM k x                   | SREM k x        | 0            | {w}         |
-        a SADD k w x;a PEXPIREAT k @50   | b PERSIST k;wait 100         | SREM k x        | 1            | {w}         |
-        a SADD k w x;a PEXPIREAT k @50   | b PEXPIREAT k @500;wait 100  | SADD k y        | 1            | {w x y} @500 |
-        a SADD k x;a PEXPIREAT k @500    | b SADD k y                   | SREM k x        | 1            | {y} @500    | END_DEADLINE_AFTER_QUORUM
-        a SADD k w x                     | b PEXPIREAT k @500           | SADD k y        | 1            | {w x y} @500 |
-        a SADD k w x                     | b PEXPIREAT k @50;wait 100   | SADD k x        | 1            | {x}         |
-        a SADD k w x;a PEXPIREAT k @500  | b DEL k                      | SADD k new      | 1            | {new}       |
-        a HSET k e 1 f 1;a PEXPIREAT k @500 | b DEL k;b HSET k g 1      | HSET k new 1    | 1            | {g=1 new=1} |
-        ''                               | b SET k text                 | SADD k x y      | WRONG_TYPE   | text        | WITHDRAW_REFUSED_WRITE
-        ''                               | b SET k text                 | SREM k x        | WRONG_TYPE   | text        |
-        a SET k text                     | b DEL k                      | SADD k x y      | 2            | {x y}       | CONFIRM_REJECTION
-        a SET k text                     | ''                           | SADD k x        | WRONG_TYPE   | text        |
-        ''                               | b PFADD k x                  | PFADD k x       | 0            | about 1     |
-        a PFADD k x                      | b PFADD k y                  | PFADD k z       | 1            | about 3     |
-        a PFADD k x y                    | b DEL k                      | PFADD k x       | 1            | about 1     | COMBINE_HYPERLOGLOG_AFTER_QUORUM
-        a PFADD k x y                    | b PEXPIREAT k @50;wait 100   | PFADD k x       | 1            | about 1     |
-        ''                               | b SET k text                 | PFADD k x       | WRONG_TYPE   | text        | WITHDRAW_REFUSED_WRITE
+        ''                               | b SET k 1                    | SET k 2         | OK           | 2
+        ''                               | b SET k 1                    | DEL k           | 1            | none
+        a SET k 1                        | b DEL k                      | DEL k           | 0            | none
+        ''                               | b SADD k x y z               | DEL k           | 1            | none
+        a SET k 1                        | b PEXPIREAT k @500           | SET k 2         | OK           | 2
+        a SET k 1                        | b PEXPIREAT k @500           | SET k 2 KEEPTTL | OK           | 2 @500
+        a SET k 1 PXAT @500              | b PERSIST k                  | SET k 2 KEEPTTL | OK           | 2
+        ''                               | b SET k 1                    | PEXPIREAT k @500 | 1           | 1 @500
+        ''                               | ''                           | PEXPIREAT k @500 | NO_SUCH_KEY | none
+        a SET k 1                        | b DEL k                      | PEXPIREAT k @500 | NO_SUCH_KEY | none
+        a SET k 1                        | b SET k 2                    | PEXPIREAT k @500 | 1           | 2 @500
+        a SET k 1                        | b PEXPIREAT k @900           | PEXPIREAT k @500 | 1           | 1 @500
+        a SET k 1;a PEXPIREAT k @700     | b PEXPIREAT k @50;wait 100   | PEXPIREAT k @900 | NO_SUCH_KEY | none
+        a SET k 1;a PEXPIREAT k @700     | b PEXPIREAT k @200;wait 100  | PEXPIREAT k @900 | 1           | 1 @900
+        a SET k 1;a PEXPIREAT k @700     | b PEXPIREAT k @50;b PEXPIREAT k @400;wait 100 | PEXPIREAT k @900 | 1 | 1 @900
+        a SADD k x y;a PEXPIREAT k @700  | b PEXPIREAT k @50;wait 100;b SADD k z | PEXPIREAT k @900 | 1  | {z} @900
+        ''                               | b INCRBY k 20                | INCRBY k 5      | 25           | 25
+        a INCRBY k 3                     | b DEL k                      | INCRBY k 5      | 5            | 5
+        a INCRBY k 3                     | b PEXPIREAT k @500           | INCRBY k 5      | 8            | 8 @500
+        a HINCRBY k f 3                  | b PEXPIREAT k @500           | HINCRBY k f 5   | 8            | {f=8} @500
+        a HSET k f 1                     | b PEXPIREAT k @500           | HSET k f 2      | 0            | {f=2} @500
+        a SADD k x                       | b PEXPIREAT k @500           | SADD k x        | 0            | {x} @500
+        a SADD k x                       | b PEXPIREAT k @500           | SREM k x        | 1            | none
+        a SADD k x                       | b PEXPIREAT k @500;b SADD k x | SADD k x       | 0            | {x} @500
+        a INCRBY k 3                     | b SET k 10                   | INCRBY k 5      | 15           | 15
+        a INCRBY k 3                     | b PEXPIREAT k @50;wait 100   | INCRBY k 5      | 5            | 5
+        a SET k 3 PXAT @50               | b PERSIST k;wait 100         | INCRBY k 5      | 8            | 8
+        ''                               | b SET k 0 PXAT @500          | INCRBY k 5      | 5            | 5 @500
+        a SET k 5 PXAT @500              | b DEL k                      | INCRBY k 1      | 1            | 1
+        ''                               | b SET k text                 | INCRBY k 5      | NOT_A_NUMBER | text
+        a SET k text                     | b SET k 1                    | INCRBY k 5      | 6            | 6
+        a SET k text                     | ''                           | INCRBY k 5      | NOT_A_NUMBER | text
+        a INCRBY k 3                     | b DEL k;b SADD k x y         | INCRBY k 5      | WRONG_TYPE   | {x y}
+        a HINCRBY k f 7                  | b HDEL k f;b HSET k g 1      | HINCRBY k f 2   | 2            | {f=2 g=1}
+        a HSET k e 1                     | b HSET k g 1 f 10            | HINCRBY k f 2   | 12           | {e=1 f=12 g=1}
+        a HSET k e 1                     | b HSET k g 1 f text          | HINCRBY k f 2   | NOT_A_NUMBER | {e=1 f=text g=1}
+        a HINCRBY k f 7                  | b PEXPIREAT k @50;wait 100   | HINCRBY k f 5   | 5            | {f=5}
+        a HSET k f 1                     | b HPEXPIREAT k @50 FIELDS 1 f | HINCRBY k f 5  | 6            | {f=6}
+        a HSET k g 2;a PEXPIREAT k @50   | wait 100;b HINCRBY k f 8     | HINCRBY k f 16  | 24           | {f=24}
+        ''                               | b SADD k w x                 | SADD k x        | 0            | {w x}
+        a SADD k x                       | b SADD k y                   | SADD k x z      | 1            | {x y z}
+        a SADD k w x                     | b SREM k x                   | SADD k x        | 1            | {w x}
+        ''                               | b HSET k e 1 f old           | HSET k f new    | 0            | {e=1 f=new}
+        ''                               | b SADD k w x                 | SREM k x        | 1            | {w}
+        ''                               | b SADD k x                   | SREM k x        | 1            | none
+        ''                               | b SADD k y                   | SREM k x        | 0            | {y}
+        a SADD k w x                     | b SREM k x                   | SREM k x        | 0            | {w}
+        a SADD k w x;a PEXPIREAT k @50   | b PERSIST k;wait 100         | SREM k x        | 1            | {w}
+        a SADD k w x;a PEXPIREAT k @50   | b PEXPIREAT k @500;wait 100  | SADD k y        | 1            | {w x y} @500
+        a SADD k x;a PEXPIREAT k @500    | b SADD k y                   | SREM k x        | 1            | {y} @500
+        a SADD k w x                     | b PEXPIREAT k @500           | SADD k y        | 1            | {w x y} @500
+        a SADD k w x                     | b PEXPIREAT k @50;wait 100   | SADD k x        | 1            | {x}
+        a SADD k w x;a PEXPIREAT k @500  | b DEL k                      | SADD k new      | 1            | {new}
+        a HSET k e 1 f 1;a PEXPIREAT k @500 | b DEL k;b HSET k g 1      | HSET k new 1    | 1            | {g=1 new=1}
+        ''                               | b SET k text                 | SADD k x y      | WRONG_TYPE   | text
+        ''                               | b SET k text                 | SREM k x        | WRONG_TYPE   | text
+        a SET k text                     | b DEL k                      | SADD k x y      | 2            | {x y}
+        a SET k text                     | ''                           | SADD k x        | WRONG_TYPE   | text
+        ''                               | b PFADD k x                  | PFADD k x       | 0            | about 1
+        a PFADD k x                      | b PFADD k y                  | PFADD k z       | 1            | about 3
+        a PFADD k x y                    | b DEL k                      | PFADD k x       | 1            | about 1
+        a PFADD k x y                    | b PEXPIREAT k @50;wait 100   | PFADD k x       | 1            | about 1
+        ''                               | b SET k text                 | PFADD k x       | WRONG_TYPE   | text
         """)
     void anOutdatedReplicaGivesTheResultOfRedis(
-            String shared, String missed, String command, String reply, String shown, @Nullable Safeguard needed) {
+            String shared, String missed, String command, String reply, String shown) {
         String history = shared + ";cut a;" + missed + ";join;a " + command;
         List<String> expected = List.of(reply, shown);
         assertEquals(expected, resultOf(history, false, Safeguards.ALL));
         assertEquals(expected, resultOf(history, true, Safeguards.ALL), "with rows");
-        for (boolean isLarge : List.of(false, true)) {
-            var cluster = new ThreeNodes("k", isLarge, Safeguards.ALL);
-            assertEquals(expected, List.of(cluster.run(history), cluster.shown()), "with read-before-write");
-        }
-        if (needed != null) {
-            assertNotEquals(expected, resultOf(history, false, Safeguards.without(needed)), "without " + needed);
-        }
+        assertEquals(expected, List.of(nodes.withRuns().run(history), nodes.shown()), "with runs");
+    }
+
+    @Test
+    void aDeleteNeedsASecondRoundForAValueThatItsReplicaHasMissed() {
+        String history = "cut a;b SET k 1;join;a DEL k";
+        assertEquals(List.of("1", "none"), resultOf(history, false, Safeguards.ALL));
+        assertEquals(List.of("0", "1"), resultOf(history, false, Safeguards.without(Safeguard.SUPERSEDE_ROUND)));
+    }
+
+    /// The text that refuses the increment at `a` has already been replaced at a quorum.
+    @Test
+    void aRefusalInARunIsConfirmedByASecondRead() {
+        assertEquals("7", replyToIncrement(Safeguards.ALL));
+        assertEquals("NOT_A_NUMBER", replyToIncrement(Safeguards.without(Safeguard.CONFIRM_REJECTION)));
+    }
+
+    private static String replyToIncrement(Safeguards safeguards) {
+        var cluster = new ThreeNodes("k", false, safeguards).withRuns();
+        cluster.run("a SET k 1");
+        return replyIfOvertaken(cluster, "a INCRBY k 5", "a SET k text;cut a;b SET k 2;join");
+    }
+
+    /// The set is never empty, but `a` learns that only from its second read.
+    @Test
+    void aRemovalKeepsTheDeadlineOfAnElementThatWasAddedAfterTheReadOfItsRun() {
+        assertEquals("{y} @500", shownAfterRemoval(Safeguards.ALL));
+        assertEquals("{y}", shownAfterRemoval(Safeguards.without(Safeguard.END_DEADLINE_AFTER_QUORUM)));
+    }
+
+    private static String shownAfterRemoval(Safeguards safeguards) {
+        var cluster = new ThreeNodes("k", false, safeguards).withRuns();
+        cluster.run("a SADD k x;a PEXPIREAT k @500");
+        assertEquals("1", replyIfOvertaken(cluster, "a SREM k x", "cut a;b SADD k y;join"));
+        return cluster.shown();
+    }
+
+    @Test
+    void anAdditionDoesNotRestoreAHyperLogLogThatWasDeletedAfterItsRead() {
+        assertEquals("about 1", shownAfterAddition(Safeguards.ALL));
+        assertEquals("about 3", shownAfterAddition(Safeguards.without(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM)));
+    }
+
+    private static String shownAfterAddition(Safeguards safeguards) {
+        var cluster = new ThreeNodes("k", false, safeguards).withRuns();
+        cluster.run("a PFADD k x y");
+        assertEquals("1", replyIfOvertaken(cluster, "a PFADD k z", "cut a;b DEL k;join"));
+        return cluster.shown();
+    }
+
+    /// Returns the reply to a command if a history happens between the run of its read and the run of its write.
+    private static String replyIfOvertaken(ThreeNodes cluster, String command, String history) {
+        int ticket = cluster.submit(command);
+        cluster.deliverUntil(RunRequest.CreateEvents.class::isInstance);
+        assertEquals("no reply", cluster.replyTo(ticket));
+        cluster.overtake(history);
+        cluster.run("");
+        return cluster.replyTo(ticket);
     }
 
     @Test
     void anOutdatedReplicaDropsTheTimeOfAFieldThatHasExpiredWithItsKey() {
-        var cluster = withoutReadBeforeWrite(false, Safeguards.ALL);
+        var cluster = new ThreeNodes("k", false, Safeguards.ALL);
         cluster.run("cut a;b HSETEX k PXAT @300 FIELDS 1 f 1;b PEXPIREAT k @50;wait 100;join;a HINCRBY k f 2;wait 300");
         assertEquals("{f=2}", cluster.shown());
     }
 
     private static List<String> resultOf(String history, boolean isLarge, Safeguards safeguards) {
-        var cluster = withoutReadBeforeWrite(isLarge, safeguards);
+        var cluster = new ThreeNodes("k", isLarge, safeguards);
         return List.of(cluster.run(history), cluster.shown());
     }
 
@@ -132,9 +181,10 @@ class TwoRoutesTest {
         b PFADD k x                     | PFADD k y        | 1  | about 2
         b PFADD k x y                   | PFADD k x        | 0  | about 2
         """)
-    void takesOneRoundTripIfTheReplicasAgree(String shared, String command, String reply, String shown) {
+    void takesOneRoundTripAfterItsReadIfTheReplicasAgree(String shared, String command, String reply, String shown) {
         nodes.run(shared);
-        assertEquals(1, nodes.roundTripsOf("a " + command));
+        int reads = command.startsWith("SET") || command.startsWith("DEL") ? 0 : 1;
+        assertEquals(reads + 1, nodes.roundTripsOf("a " + command));
         assertEquals(reply, nodes.run(""));
         for (String node : List.of("a", "b", "c")) {
             assertEquals(shown, nodes.shownAt(node));
@@ -144,15 +194,15 @@ class TwoRoutesTest {
     /// No anti-entropy runs, so the write itself must have brought these replicas up to date.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        b INCRBY k 20 | INCRBY k 5 | 1 | 25
-        b SADD k y    | SADD k x   | 1 | {x y}
-        b PFADD k y   | PFADD k x  | 1 | about 2
+        b INCRBY k 20 | INCRBY k 5 | 2 | 25
+        b SADD k y    | SADD k x   | 2 | {x y}
+        b PFADD k y   | PFADD k x  | 2 | about 2
         b SET k 1     | SET k 2    | 2 | 2
         b SADD k x y  | SREM k x   | 2 | {y}
         b HSET k f 1  | HSET k f 2 | 2 | {f=2}
-        b SET k text  | SADD k x   | 2 | text
+        b SET k text  | SADD k x   | 1 | text
         """)
-    void takesASecondRoundTripOnlyToCorrectItsEvents(String missed, String command, int roundTrips, String shown) {
+    void takesAtMostTwoRoundTripsAtAnOutdatedReplica(String missed, String command, int roundTrips, String shown) {
         nodes.run("cut a;" + missed + ";join");
         assertEquals(roundTrips, nodes.roundTripsOf("a " + command));
         for (String node : List.of("a", "b", "c")) {
@@ -160,21 +210,19 @@ class TwoRoutesTest {
         }
     }
 
-    /// An acknowledgement carries only the head, which does not show whether a row holds the element.
+    /// A read returns only the head, which does not show whether a row holds the element.
     @Test
     void removalContinuesOnRowsThatOnlyOtherReplicasHold() {
         String history = "cut a;b SADD k v w;b SADD k x;join;a SREM k x";
         assertEquals(List.of("1", "{v w}"), resultOf(history, true, Safeguards.ALL));
-        assertEquals(
-                List.of("0", "{v w x}"), resultOf(history, true, Safeguards.without(Safeguard.REPEAT_CHANGE_ON_ROWS)));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         ''            | a INCRBY k 5 | a INCRBY k 7 | 5  | 12 | 12
         b INCRBY k 20 | a INCRBY k 5 | a INCRBY k 7 | 25 | 32 | 32
-        ''            | a INCRBY k 5 | a SET k 70   | 5  | OK | 70
-        b INCRBY k 20 | a INCRBY k 5 | a SET k 70   | 25 | OK | 70
+        ''            | a INCRBY k 5 | a SET k 70   | 75 | OK | 75
+        b INCRBY k 20 | a INCRBY k 5 | a SET k 70   | 75 | OK | 75
         b HSETEX k PX 900 FIELDS 1 f 1 | a HINCRBY k f 16 | a HINCRBY k f 8 | 17 | 25 | {f=25}
         b SET k 1     | a DEL k      | a DEL k      | 1  | 0  | none
         b SADD k x y  | a SREM k x   | a SREM k x   | 1  | 0  | {y}
@@ -201,14 +249,14 @@ class TwoRoutesTest {
         assertEquals("2 @500", nodes.shown());
     }
 
-    /// Normally the first replica orders both writes.
+    /// Normally the first replica orders both writes. Here, neither read finds the element, so both replies count it.
     @ParameterizedTest
     @CsvSource({"SADD k x, {x}", "PFADD k x, about 1"})
-    void oneOfTwoReplicasCountsAnElementThatBothAddAtOnce(String command, String shown) {
+    void anElementThatTwoReplicasAddAtOnceExistsOnce(String command, String shown) {
         int first = nodes.submit("a " + command);
         int second = nodes.submit("b " + command);
         nodes.run("");
-        assertEquals(List.of("1", "0", shown), List.of(nodes.replyTo(first), nodes.replyTo(second), nodes.shown()));
+        assertEquals(List.of("1", "1", shown), List.of(nodes.replyTo(first), nodes.replyTo(second), nodes.shown()));
     }
 
     @Test
@@ -228,7 +276,7 @@ class TwoRoutesTest {
 
     /// The first event may have taken effect somewhere.
     @ParameterizedTest
-    @CsvSource({"SET k 2", "INCRBY k 5"})
+    @CsvSource({"SET k 2", "DEL k"})
     void isUnknownIfTheLocalReplicaRefusesTheGeneralRoute(String command) {
         nodes.run("a INCRBY k 3;cut a;b PEXPIREAT k @50;wait 100;join");
         nodes.submit("a " + command);
@@ -237,14 +285,15 @@ class TwoRoutesTest {
         assertEquals("UNKNOWN", nodes.run("wait 1000"));
     }
 
-    @Test
-    void resendsItsCorrection() {
+    @ParameterizedTest
+    @CsvSource({"SREM k x, {y}", "DEL k, none"})
+    void resendsWhatTheGeneralRouteHasWritten(String command, String shown) {
         nodes.run("cut a;b SADD k x y;join");
-        nodes.submit("a SREM k x");
+        nodes.submit("a " + command);
         nodes.deliverUntil(ReplicaRequest.ExecuteWrite.class::isInstance);
         assertEquals("no reply", nodes.run("cut a;join"));
         assertEquals("1", nodes.run("wait 500"));
-        assertEquals("{y}", nodes.shownAt("b"));
+        assertEquals(shown, nodes.shownAt("b"));
     }
 
     @Test
@@ -272,13 +321,5 @@ class TwoRoutesTest {
     @Test
     void aRefusalNeedsNoMoreReplicasThanTheWrite() {
         assertEquals("NO_SUCH_KEY", new ThreeNodes("passive:k", false, Safeguards.ALL).run("cut a;a PEXPIREAT k @500"));
-    }
-
-    /// Returns a cluster in which all plain writes of small keys begin on the fast route.
-    static ThreeNodes withoutReadBeforeWrite(boolean isLarge, Safeguards safeguards) {
-        return new ThreeNodes(
-                "k",
-                isLarge,
-                new CoordinatorSettings(ReplicationLimits.DEFAULT, safeguards, ConversionSettings.DEFAULT, false));
     }
 }

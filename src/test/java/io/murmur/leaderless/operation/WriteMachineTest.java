@@ -117,7 +117,7 @@ class WriteMachineTest {
         return new ReplicaReply.Refused(CORRELATION | phase, reason);
     }
 
-    /// In the new epoch, another replica can complete the quorum. A second round could then withdraw the write.
+    /// In the new epoch, another replica can complete the quorum. Its report must not start a second round.
     @Test
     void keepsAnIncrementThatBeganWithItsReplicaAsTheQuorum() {
         var put = new ClientOperation.Put(KEY, new CounterAdd(1), null, OPERATION, AttemptCount.ONLY, 1);

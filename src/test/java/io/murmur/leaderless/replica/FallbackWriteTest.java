@@ -17,7 +17,6 @@ import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
-import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.type.counter.CounterAdd;
@@ -34,7 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,36 +128,6 @@ class FallbackWriteTest {
         replica.mergeFrom(fallback, KEY);
         handOff(row);
         return row;
-    }
-
-    @Test
-    void refusesTheSecondRoundOfAWriteThatAnEarlierWriterHasBegun() {
-        assertEquals(REFUSED, secondRoundAfterRenewal());
-
-        assertInstanceOf(ReplicaReply.Executed.class, fallback.handle(beginIncrement()));
-    }
-
-    @Test
-    void acceptsThatSecondRoundWithoutTheSafeguard() {
-        fallback = new RowLane(RowLane.FALLBACK, ROWS, Safeguards.without(Safeguard.ONE_WRITER_PER_WRITE));
-        assertInstanceOf(ReplicaReply.Executed.class, secondRoundAfterRenewal());
-    }
-
-    private @Nullable ReplicaReply secondRoundAfterRenewal() {
-        ReplicaRequest.ExecuteWrite secondRound = beginIncrement();
-        handOff(KEY);
-        fallback.run("INCR sloppy:k");
-        return fallback.handle(secondRound);
-    }
-
-    /// Executes the first round of an increment, and returns the request of its second round.
-    private ReplicaRequest.ExecuteWrite beginIncrement() {
-        ReplicaRequest.CreateEvent request = write(new CounterAdd(1), Attempt.FIRST, ++operations);
-        var created = assertInstanceOf(ReplicaReply.EventCreated.class, fallback.handle(request));
-        var first = new FirstRound(
-                created.applied(), created.before(), created.object(), StoredObject.ABSENT, created.wallMillis());
-        return new ReplicaRequest.ExecuteWrite(
-                RowLane.ROUTING, KEY, request.mutation(), null, request.operation(), first, false);
     }
 
     @ParameterizedTest

@@ -15,7 +15,6 @@ import io.murmur.leaderless.value.Totals;
 import io.murmur.leaderless.value.change.Addition;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
-import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.leaderless.value.type.collection.AddToElement;
 import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.leaderless.value.type.collection.PutElements;
@@ -251,70 +250,52 @@ class LaneCountTest {
         assertEquals(Refusal.WRONG_TYPE, refusal(lane, 1));
     }
 
-    /// Returns the reply to an increment on the fast route, which `overtake` replaces before the peer acknowledges it.
-    private long replyWhenOvertaken(Mutation increment, Runnable overtake) {
-        var created = write(lane, increment);
-        overtake.run();
-        var executed = OneKey.completed(lane, increment, created, peer.row("k"));
-        assertNull(WriteResult.withdrawalIn(executed.result()));
-        return WriteResult.decode(executed.result()).number();
-    }
-
-    /// The total that the `SET` has recorded includes both later increments. It must not be subtracted from the sum
-    /// that preceded them.
     @Test
-    void repliesFromTheValueThatReplacedAnIncrementAtItsReplica() {
+    void showsTheValueThatReplacedIncrementsAtTheirReplica() {
         add(lane, 1);
-        long reply = replyWhenOvertaken(new CounterAdd(2), () -> {
-            add(lane, 4);
-            write(peer, new Mutation.Delete());
-            copy(peer, lane);
-            lane.write("k", "100", null);
-            exchange();
-        });
-        assertEquals(102, reply);
+        add(lane, 2);
+        add(lane, 4);
+        write(peer, new Mutation.Delete());
+        copy(peer, lane);
+        lane.write("k", "100", null);
+        exchange();
         assertEquals(100, shown(lane));
     }
 
     @Test
-    void repliesWithoutASumThatWasReplacedAndThenContinued() {
+    void countsOnlyTheRestOfASumThatWasReplacedAndThenContinued() {
         add(lane, 1);
-        long reply = replyWhenOvertaken(new CounterAdd(2), () -> {
-            copy(lane, peer);
-            peer.write("k", "100", null);
-            add(lane, 4);
-            exchange();
-        });
-        assertEquals(102, reply);
+        add(lane, 2);
+        copy(lane, peer);
+        peer.write("k", "100", null);
+        add(lane, 4);
+        exchange();
         assertEquals(104, shown(lane));
     }
 
     @Test
-    void repliesWithoutTheSumOfAFieldThatWasRemovedAfterTheIncrement() {
+    void dropsTheSumOfAFieldThatWasRemovedAfterTheIncrement() {
         write(lane, field(1));
-        long reply = replyWhenOvertaken(field(2), () -> {
-            copy(lane, peer);
-            write(peer, new RemoveElements(KeyType.HASH, List.of(Value.of("f"))));
-        });
-        assertEquals(2, reply);
+        write(lane, field(2));
+        copy(lane, peer);
+        write(peer, new RemoveElements(KeyType.HASH, List.of(Value.of("f"))));
+        exchange();
         assertNull(fieldIn(lane));
     }
 
     /// A writer records no totals for its own sum of a field.
     @Test
-    void repliesFromTheFieldValueThatReplacedAnIncrementAtItsReplica() {
+    void showsTheFieldValueThatReplacedIncrementsAtTheirReplica() {
         write(lane, set("50"));
         write(lane, field(1));
-        long reply = replyWhenOvertaken(field(2), () -> {
-            write(lane, set("100"));
-            write(peer, new AddToElement(KeyType.HASH, Value.of("g"), 1));
-            exchange();
-        });
-        assertEquals(102, reply);
+        write(lane, field(2));
+        write(lane, set("100"));
+        write(peer, new AddToElement(KeyType.HASH, Value.of("g"), 1));
+        exchange();
         assertEquals("100", fieldIn(lane));
     }
 
-    /// The reply to the client must not contain increments that another replica has removed or superseded.
+    /// A coordinator of 0.7 computes its reply from this report, and must leave out the superseded increments.
     @Test
     void reportsSupersededFieldIncrementsToTheSender() {
         write(lane, field(7));

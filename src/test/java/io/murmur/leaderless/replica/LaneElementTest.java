@@ -234,16 +234,6 @@ class LaneElementTest {
         assertReports(peer, lane, add("x"));
     }
 
-    @Test
-    void withdrawsOnlyItsOwnElements() {
-        write(lane, add("x"));
-        peer.wallClock(TestLane.WALL + 5);
-        StoredObject string = peer.write("k", "v", null);
-        OneKey.complete(lane, add("y", "z"), write(lane, add("y", "z")), string);
-        assertEquals(1, elementsNamed(lane, "x"));
-        assertEquals(3, lane.row("k").siblings().size(), "x, the string, and that something was removed");
-    }
-
     /// The value is hidden by a later delete. If it stayed, it could show again beside elements written by a
     /// clock that is behind.
     @Test
@@ -281,7 +271,8 @@ class LaneElementTest {
         write(peer, new Mutation.Set(Value.of("v"), SOON));
         lane.wallClock(TestLane.WALL + 5);
         write(lane, add("x"));
-        OneKey.complete(lane, add("x"), write(lane, add("x")), peer.row("k"));
+        lane.handle(lane.merge("k", peer.row("k")));
+        OneKey.execute(lane, add("x"));
         assertEquals(List.of("x"), members(lane, LATER));
     }
 

@@ -177,15 +177,13 @@ class LaneExpiryTest {
         assertFalse(lane.row("k").isAliveAt(SOON), "what has ended does not come back");
     }
 
-    /// Another replica holds a value that this one lacks. The second event of the operation must apply to that
-    /// value as well.
+    /// The read before the write has found a concurrent value.
     @Test
-    void theSecondEventAppliesToValuesOfOtherReplicas() {
+    void anExpiryAppliesToValuesOfOtherReplicas() {
         write("v", Lifetime.PLAIN);
         StoredObject theirs = peer.write("k", "theirs", null);
-        Mutation expire = new Mutation.Expire(SOON);
-        StoredObject here = OneKey.complete(lane, expire, OneKey.write(lane, expire), theirs)
-                .object();
+        lane.handle(lane.merge("k", theirs));
+        StoredObject here = OneKey.execute(lane, new Mutation.Expire(SOON)).object();
         StoredObject both = new ObjectMerge(Safeguards.ALL).merge(here, theirs);
         assertEquals(2, both.visible(ConflictRule.SIBLINGS, TestLane.WALL).size());
         assertFalse(both.isAliveAt(SOON));

@@ -83,7 +83,7 @@ class LaneHyperLogLogTest {
         var second = write(lane, add("new"));
         StoredObject known = beyond(peer, second);
         assertEquals(of("new"), seen(peer, TestLane.WALL));
-        OneKey.complete(lane, add("new"), second, known);
+        lane.handle(lane.merge("k", known));
         assertEquals(of("new"), seen(lane, TestLane.WALL));
     }
 
@@ -175,14 +175,6 @@ class LaneHyperLogLogTest {
         assertEquals(of("old", "new"), seen(lane, TestLane.WALL), "another replica may know that it does not end");
         OneKey.execute(lane, new DropExpired(SOON));
         assertEquals(of("new"), seen(lane, TestLane.WALL));
-    }
-
-    @Test
-    void withdrawsOnlyItsOwnAddition() {
-        write(lane, add("x"));
-        OneKey.complete(lane, add("y"), write(lane, add("y")), peer.write("k", "v", null));
-        assertEquals(of("x"), seen(lane, TestLane.WALL));
-        assertEquals(3, lane.row("k").siblings().size(), "x, the string, and that something was taken back");
     }
 
     @Test

@@ -42,14 +42,8 @@ final class OneKey {
         return execute(at, mutation, at.operation(), null).keys().getFirst();
     }
 
-    /// Completes a write on the general route, after another replica has reported what it knows.
+    /// Completes a `SET` or `DEL` on the general route, after another replica has reported what it knows.
     static ExecutedKey complete(
-            TestLane at, Mutation mutation, ReplicaReply.EventCreated created, StoredObject reported) {
-        return completed(at, mutation, created, reported).keys().getFirst();
-    }
-
-    /// Works like [#complete], but returns the whole reply.
-    static ReplicaReply.Executed completed(
             TestLane at, Mutation mutation, ReplicaReply.EventCreated created, StoredObject reported) {
         if (!reported.siblings().isEmpty()) {
             at.handle(at.merge("k", reported));
@@ -57,10 +51,13 @@ final class OneKey {
         Sibling event =
                 Objects.requireNonNull(created.object().find(created.applied().getFirst()));
         return execute(
-                at,
-                mutation,
-                event.operation(),
-                new FirstRound(created.applied(), created.before(), created.object(), reported, created.wallMillis()));
+                        at,
+                        mutation,
+                        event.operation(),
+                        new FirstRound(
+                                created.applied(), created.before(), created.object(), reported, created.wallMillis()))
+                .keys()
+                .getFirst();
     }
 
     private static ReplicaReply.Executed execute(

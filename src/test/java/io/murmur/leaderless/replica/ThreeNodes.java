@@ -218,6 +218,14 @@ public final class ThreeNodes {
         return underWay.stream().map(Letter::message).toList();
     }
 
+    /// Runs a history while the messages that are under way wait.
+    public void overtake(String history) {
+        List<Letter> waiting = List.copyOf(underWay);
+        underWay.clear();
+        run(history);
+        underWay.addAll(waiting);
+    }
+
     /// Drops the messages that are under way.
     public void loseMessages() {
         underWay.clear();

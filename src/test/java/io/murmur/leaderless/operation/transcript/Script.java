@@ -154,7 +154,7 @@ final class Script {
     }
 
     private static AttemptCount tries(Mutation mutation, List<String> words) {
-        if (!mutation.isOfWholeKey()) {
+        if (!mutation.replacesKey()) {
             return AttemptCount.ONLY;
         }
         return words.contains("again") ? AttemptCount.AGAIN : AttemptCount.FIRST;

@@ -2,7 +2,6 @@ package io.murmur.leaderless.operation.transcript;
 
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.TestCluster;
-import io.murmur.leaderless.conversion.ConversionSettings;
 import io.murmur.leaderless.operation.CoordinatorInput;
 import io.murmur.leaderless.operation.CoordinatorMachine;
 import io.murmur.leaderless.operation.CoordinatorSettings;
@@ -83,9 +82,7 @@ final class TranscriptNode {
     }
 
     private CoordinatorMachine newCoordinator() {
-        // The transcripts show the fast route, so `read-before-write` is off.
-        var settings =
-                new CoordinatorSettings(ReplicationLimits.DEFAULT, Safeguards.ALL, ConversionSettings.DEFAULT, false);
+        var settings = new CoordinatorSettings(ReplicationLimits.DEFAULT, Safeguards.ALL);
         return new CoordinatorMachine(cluster(), stage.namespaces(), settings, id.bits() << Byte.SIZE | ++boot);
     }
 
