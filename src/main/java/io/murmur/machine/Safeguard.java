@@ -33,7 +33,8 @@ public enum Safeguard {
     DELTA_NEEDS_BASE,
     /// Operation ids are checked when a dot is created, and never when states are merged.
     MERGE_IGNORES_OPERATION_IDS,
-    /// A plain write passes to the general route if a replica of its quorum knew more about the key. Protects: G3, G11.
+    /// A write that replaces its key passes to the general route if a replica of its quorum knew more about the key.
+    /// Protects: G3, G11.
     SUPERSEDE_ROUND,
     /// A key leaves its run if a replica reports another object. Protects: G3, G11.
     LEAVE_RUN_ON_DIFFERENCE,

@@ -13,9 +13,9 @@ public record CoordinatorSettings(ReplicationLimits limits, Safeguards safeguard
         this(limits, safeguards, ConversionSettings.DEFAULT);
     }
 
-    /// Returns whether a write must read a quorum first, because an acknowledgement on the fast route could show
-    /// that it must be refused. That cannot happen if it replaces the key, or if the local replica is a quorum by
-    /// itself. Clients retry only writes that replace the key.
+    /// Returns whether a write must read a quorum first, because its reply and its effect depend on the key's
+    /// contents. It need not if it replaces the key, or if the local replica is a quorum by itself. Clients retry
+    /// only writes that replace the key.
     static boolean mustReadFirst(ClientOperation.Put put, Target target, Level level) {
         return !put.mutation().replacesKey()
                 && put.tries() == AttemptCount.ONLY

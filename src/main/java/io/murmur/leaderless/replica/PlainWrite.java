@@ -54,7 +54,7 @@ final class PlainWrite {
         StoredObject current = draft.current(key);
         result = WriteResult.of(mutation, current, terms);
         return mutation instanceof ElementChange change && current.hasRows()
-                ? applyToRows(change, current)
+                ? applyToRows(change)
                 : draft.apply(key, mutation, request.past());
     }
 
@@ -63,9 +63,9 @@ final class PlainWrite {
         return draft.apply(key, mutation, first.past());
     }
 
-    private @Nullable Refusal applyToRows(ElementChange change, StoredObject head) {
+    private @Nullable Refusal applyToRows(ElementChange change) {
         RowEdit rows = draft.editOf(key);
-        Set<Value> existing = change.existingIn(head, terms.wallMillis());
+        Set<Value> existing = change.existingIn(draft.current(key), terms.wallMillis());
         if (!change.isIncrement()) {
             draft.budget().admitReads(change);
             existing.addAll(rows.existingOf(change));

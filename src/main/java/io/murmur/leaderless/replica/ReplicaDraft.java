@@ -70,7 +70,7 @@ final class ReplicaDraft {
         return new ReplicaEvent.WriterRenewed(state.partition(), self);
     }
 
-    boolean hasRenewedWriter() {
+    private boolean hasRenewedWriter() {
         return !self.equals(state.self());
     }
 

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 /// Applies one write to a large collection. Each element is changed where it is, by the rules of whole objects: in the
 /// head, or in its row. New elements get rows. The head then gets a [mark][HeadMarks].
 ///
-/// The replica has merged a read quorum before, so the write needs no second round.
+/// The replica has merged a read quorum before.
 public final class RowEdit {
 
     /// The private copy on which a write or a program works.
@@ -82,13 +82,9 @@ public final class RowEdit {
     private @Nullable Read lastRead;
 
     public RowEdit(Draft draft, Key owner) {
-        this(draft, owner, draft.termsOf(Attempt.FIRST, CausalPast.EMPTY));
-    }
-
-    private RowEdit(Draft draft, Key owner, Terms terms) {
         this.draft = draft;
         this.owner = owner;
-        this.terms = terms;
+        this.terms = draft.termsOf(Attempt.FIRST, CausalPast.EMPTY);
     }
 
     /// Returns whether a write must be applied by this class.

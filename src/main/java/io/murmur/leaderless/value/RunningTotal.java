@@ -28,9 +28,4 @@ public interface RunningTotal extends Part {
     /// Returns the wall-clock time in milliseconds at which the count began. An expiry that had passed by then does
     /// not affect this count.
     long sinceMillis();
-
-    /// Returns the same count with `amount` added.
-    ///
-    /// @param fieldExpiry see [Part#inheritedFieldExpiry]
-    RunningTotal plus(long amount, long fieldExpiry);
 }

@@ -49,7 +49,7 @@ public sealed interface ReplicaReply extends Message {
     /// the other replicas.
     ///
     /// @param applied the new dot, and the dots that it superseded
-    /// @param result the reply, if no other replica knows more
+    /// @param result the reply, unless the write gets a second round
     /// @param before the object before the write, see [FirstRound#local]
     /// @param wallMillis the time that decided whether values had expired
     record EventCreated(

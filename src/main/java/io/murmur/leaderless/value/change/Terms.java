@@ -77,7 +77,8 @@ public record Terms(
     }
 
     /// Returns whether the next increment may be added to a count, instead of starting a new one. A count that only a
-    /// concurrent deadline keeps alive is not continued, because a node of 0.7 may still withdraw that deadline.
+    /// concurrent deadline keeps alive is not continued, because a write that has not seen the increment may
+    /// still shorten that deadline, and a node of 0.7 may withdraw it.
     public boolean mayContinue(Sibling count, StoredObject current) {
         return current.expiryTimeOf(count) > wallMillis
                 && !(current.deadlines().hasPassedFor(count, wallMillis)

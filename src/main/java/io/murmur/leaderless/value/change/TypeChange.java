@@ -22,11 +22,6 @@ public non-sealed interface TypeChange extends Mutation {
     /// @param before the state of the key without this change
     long replyNumber(StoredObject before, Terms terms);
 
-    /// Returns the number that an increment adds, and 0 for any other change.
-    default long amount() {
-        return 0;
-    }
-
     /// Returns whether the replica must know the state of a quorum before it makes this change. That is so if the
     /// change removes a pending deadline: other replicas may have elements that still need it.
     default boolean needsQuorum(StoredObject before, StoredObject after, Terms terms) {

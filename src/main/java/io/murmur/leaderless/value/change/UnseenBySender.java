@@ -9,7 +9,8 @@ import io.murmur.leaderless.version.Dot;
 import java.util.List;
 
 /// Computes what a replica reports with its acknowledgement (`ReplicaReply.Stored`), if it knows more about the key
-/// than the sender. A write that gets such a report passes to the general route ([FirstRound]).
+/// than the sender. A write that replaces its key then passes to the general route ([FirstRound]). Only coordinators
+/// of 0.7 use the report for other writes.
 public final class UnseenBySender {
 
     private UnseenBySender() {}

@@ -9,7 +9,6 @@ import io.murmur.machine.Value;
 ///
 /// @param existed whether the key had a visible value before
 /// @param number see [TypeChange#replyNumber]. It is 0 for a write of the whole key
-
 public record WriteResult(boolean existed, long number) {
 
     /// Encodes the result of the general route. It never leaves the node.

@@ -54,7 +54,7 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
                 && (isAlive(value) || terms.isEnabled(Safeguard.REPLACE_EXPIRED_ELEMENT));
     }
 
-    /// The general route spares the events that other clients have added since the first round.
+    /// If the change came with a causal history, the general route spares the events beyond it.
     private boolean isInPast(Sibling sibling) {
         return terms.attempt() != Attempt.GENERAL || terms.past().context().covers(sibling.dot());
     }

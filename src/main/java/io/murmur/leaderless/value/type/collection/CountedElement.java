@@ -55,11 +55,6 @@ public record CountedElement(Element element, Amount amount, long inheritedField
     }
 
     @Override
-    public CountedElement plus(long added, long fieldExpiry) {
-        return new CountedElement(element, amount.plus(added, Expiry.NEVER), fieldExpiry);
-    }
-
-    @Override
     public int kind() {
         return KIND;
     }

@@ -115,11 +115,11 @@ public record Amount(
             return new Amount(increment, event.counter(), wallMillis);
         }
         return new Amount(previous.total(), previous.since(), previous.sinceMillis(), previous.fraction())
-                .plus(increment, Expiry.NEVER);
+                .plus(increment);
     }
 
-    @Override
-    public Amount plus(long amount, long fieldExpiry) {
+    /// Returns this running total after a whole increment.
+    public Amount plus(long amount) {
         // `total` may wrap around, which is harmless only in a sum of 64-bit integers. So once the count has a
         // fraction, whole amounts are added to the fraction too.
         return fraction == null

@@ -2,7 +2,6 @@ package io.murmur.leaderless.value.type.counter;
 
 import io.murmur.bytes.BytesWriter;
 import io.murmur.encoding.KeyType;
-import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Addition;
@@ -51,7 +50,7 @@ public record CounterAdd(long amount) implements TypeChange {
 
     @Override
     public StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
-        return add(current, _ -> false, events, terms, total -> total.plus(amount, Expiry.NEVER));
+        return add(current, _ -> false, events, terms, total -> total.plus(amount));
     }
 
     /// Replaces the writer's latest sum with one that includes the increment. Begins a new sum if the writer has
