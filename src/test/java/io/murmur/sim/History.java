@@ -168,7 +168,6 @@ public final class History {
 
     private final Partitions partitions;
     private final List<String> violations = new ArrayList<>();
-    private final Set<OperationId> withdrawals = new TreeSet<>();
     private final Verdicts verdicts = new Verdicts();
     private boolean unsyncedWritesLost;
 
@@ -295,6 +294,11 @@ public final class History {
             return operation.acknowledged() != null;
         }
 
+        /// Returns whether any operation may see the change. A refused change is never visible.
+        public boolean mayHaveHappened() {
+            return !operation.isSurelyNotExecuted();
+        }
+
         /// Returns whether the write was refused because the key does not exist or has another type.
         public boolean isRefusedForWhatIsShown() {
             return operation.outcome instanceof Outcome.Failed(var failure)
@@ -378,27 +382,6 @@ public final class History {
 
     public Verdicts verdicts() {
         return verdicts;
-    }
-
-    /// Records that the general route has taken the events of an operation back.
-    public void withdrawn(OperationId operation) {
-        withdrawals.add(operation);
-    }
-
-    public boolean hasWithdrawals() {
-        return !withdrawals.isEmpty();
-    }
-
-    public boolean wasWithdrawn(OperationId operation) {
-        return withdrawals.contains(operation);
-    }
-
-    /// Returns whether an operation may see the effect of a change. A refused change is visible only if it was stored
-    /// and then withdrawn, and only to operations that begin before its reply.
-    public boolean maySee(Operation observer, Change change) {
-        Operation write = change.operation();
-        return !write.isSurelyNotExecuted()
-                || (wasWithdrawn(Objects.requireNonNull(write.write())) && !write.endedBefore(observer));
     }
 
     public void violate(String sentence) {

@@ -63,7 +63,6 @@ enum LeaderlessSeeds {
             new Minimum("QuorumsAreServedAfterFaults.oneDown", 0, 4_300),
             new Minimum("ReadsNeverGoBack", 41_000, 23_000),
             new Minimum("RefusedMeansNotExecuted.refused", 2_600, 1_800),
-            new Minimum("RefusedMeansNotExecuted.takenBack", 210, 10),
             new Minimum("ReplicasAreEqual", 2_500, 2_300),
             new Minimum("ReplicasConverge.clocks", 1_400, 2_000),
             new Minimum("ReplicasConverge.rows", 1_800, 2_300),
@@ -79,7 +78,6 @@ enum LeaderlessSeeds {
             "AdditionsAreCounted.gone", 71L,
             "AdditionsAreCounted.refusals", 71L,
             "ElementsMatchWrites.replaced", 91L,
-            "RefusedMeansNotExecuted.takenBack", 149L,
             "ElementsMatchWrites.answers", 2L,
             "RepliesMatchSerialOrder.changes", 7L,
             "RepliesMatchSerialOrder.increments", 1L);

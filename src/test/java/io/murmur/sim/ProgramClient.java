@@ -109,8 +109,6 @@ final class ProgramClient {
                 log.addWithoutReply(callOf(operation, kind, true, batch.toString()), batch);
             } else if (outcome.equals(new Outcome.Failed(Failure.UNKNOWN))) {
                 log.addWithoutReply(callOf(operation, kind, false, batch + " -> UNKNOWN"), batch);
-            } else if (cluster.history().wasWithdrawn(id)) {
-                log.addWithoutReply(callOf(operation, Call.Kind.WITHDRAWN, false, batch + " -> " + outcome), batch);
             } else {
                 cluster.history().judged("calls.refused");
             }
@@ -134,7 +132,7 @@ final class ProgramClient {
         Consumer<Outcome> once = outcome -> {
             if (!operation.hasEnded()) {
                 operation.end(outcome, world.nanos());
-                noteTry(request, operation, outcome);
+                noteTry(operation, outcome);
                 whenDone.accept(outcome);
                 next();
             }
@@ -144,14 +142,9 @@ final class ProgramClient {
         world.after(2 * TIMEOUT_MILLIS * World.MILLI, () -> once.accept(new Outcome.Failed(Failure.UNKNOWN)));
     }
 
-    /// A request must succeed while all nodes are healthy. The exceptions are those of [SimClient], and a plain
-    /// increment whose key expires: its second round is refused if another client has meanwhile changed the type.
-    private void noteTry(ClientOperation.OfKey request, History.Operation operation, Outcome outcome) {
-        boolean mayNeedSecondRound = request instanceof ClientOperation.Put put
-                && put.mutation().isIncrement()
-                && cluster.options().setsExpiries();
+    /// A request must succeed while all nodes are healthy. The exceptions are those of [SimClient].
+    private void noteTry(History.Operation operation, Outcome outcome) {
         boolean isOwed = cluster.isCalm(operation.startNanos(), operation.endNanos())
-                && !mayNeedSecondRound
                 && !cluster.options().sessions()
                 && (cluster.epochs() == null
                         || (!cluster.options().clocksWrong()

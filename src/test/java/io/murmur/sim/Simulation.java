@@ -344,7 +344,7 @@ public final class Simulation {
         return simulation.run();
     }
 
-    /// Makes this run take its mode from the seed that its test has chosen, and report that seed.
+    /// Makes this run report the seed that its test has chosen.
     private void markDrawnFrom(long testSeed, String label) {
         seed = testSeed;
         variant = label;
@@ -892,7 +892,7 @@ public final class Simulation {
         checkers.addAll(List.of(
                 new ClocksMatchRows(),
                 new AcknowledgedWritesSurvive(options.readsMeetWrites()),
-                new RefusedMeansNotExecuted(options.readsMeetWrites()),
+                new RefusedMeansNotExecuted(),
                 new QuorumsAreServed()));
         // Until fallback nodes have handed all writes back, read and write quorums need not overlap.
         if (options.sloppy()) {

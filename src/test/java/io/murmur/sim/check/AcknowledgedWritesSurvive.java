@@ -1,12 +1,10 @@
 package io.murmur.sim.check;
 
-import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.sim.History;
 import java.util.List;
-import java.util.Objects;
 
 /// Checks durability, quorum reads and conflict handling. A read that begins after a write of its key was
 /// acknowledged must return that write, or a write that knew it.
@@ -83,9 +81,7 @@ public final class AcknowledgedWritesSurvive implements Checker {
 
     private boolean survives(History history, History.Creating creating, StoredObject seen) {
         for (Sibling sibling : seen.siblings()) {
-            if (isEventOf(creating, sibling)
-                    || (history.hasWithdrawals() && continuesCount(sibling, creating))
-                    || wasSuperseded(history, creating, sibling, seen)) {
+            if (sibling.operation().equals(creating.operation()) || wasSuperseded(history, creating, sibling, seen)) {
                 return true;
             }
         }
@@ -93,23 +89,6 @@ public final class AcknowledgedWritesSurvive implements Checker {
         return history.creationsOf(creating.key()).stream()
                 .filter(later -> later.tryNanos() > creating.tryNanos() && supersedes(later, creating))
                 .anyMatch(later -> seen.context().covers(later.dot()) && survives(history, later, seen));
-    }
-
-    /// Returns whether the sibling stems from the operation of `creating`. Its id alone does not always tell, because
-    /// the second round of an increment rewrites a sum under the id of the sum's latest increment.
-    private static boolean isEventOf(History.Creating creating, Sibling sibling) {
-        return sibling.operation().equals(creating.operation())
-                || (sibling.dot().equals(creating.dot())
-                        && sibling.equals(creating.object().find(creating.dot())));
-    }
-
-    /// The withdrawal of an earlier increment rewrites the count that has this one. Other checks judge its total.
-    private static boolean continuesCount(Sibling sibling, History.Creating creating) {
-        Sibling created = creating.object().find(creating.dot());
-        return created != null
-                && created.part() instanceof RunningTotal
-                && sibling.includes(creating.dot())
-                && Objects.equals(created.element(), sibling.element());
     }
 
     private static boolean supersedes(History.Creating later, History.Creating creating) {
@@ -122,7 +101,7 @@ public final class AcknowledgedWritesSurvive implements Checker {
     private static boolean wasSuperseded(
             History history, History.Creating creating, Sibling sibling, StoredObject seen) {
         return history.creationsOf(creating.key()).stream()
-                .filter(later -> isEventOf(later, sibling))
+                .filter(later -> later.operation().equals(sibling.operation()))
                 .filter(later -> seen.context().covers(later.dot()))
                 .anyMatch(later -> supersedes(later, creating));
     }

@@ -180,24 +180,6 @@ class CheckersTest {
         assertEquals(1, breaches(new AcknowledgedWritesSurvive(true)));
     }
 
-    /// The correction of a sum keeps the id of the sum's latest increment, which is 3 here.
-    @Test
-    void acceptsCorrectionThatCarriesIdOfLaterOperation() {
-        write(2, true, object(context(a(1)), sibling(a(1), 2)), a(1));
-        StoredObject corrected = object(context(a(1), b(1)), sibling(b(1), 3));
-        write(1, true, corrected, b(1));
-        read(4, corrected);
-        assertEquals(0, breaches(new AcknowledgedWritesSurvive(true)));
-    }
-
-    @Test
-    void rejectsAcknowledgedWriteHiddenByCorrectionThatMissedIt() {
-        write(1, true, FIRST, a(1));
-        write(2, true, object(context(b(1)), sibling(b(1), 3)), b(1));
-        read(4, object(context(a(1), b(1)), sibling(b(1), 3)));
-        assertEquals(1, breaches(new AcknowledgedWritesSurvive(true)));
-    }
-
     @Test
     void rejectsOtherSiblingUnderAcknowledgedDot() {
         write(1, true, FIRST, a(1));
@@ -333,29 +315,21 @@ class CheckersTest {
         var refused = new History.Operation(1, KEY, id(1), true, 10);
         refused.end(new Outcome.Failed(Failure.TOO_FEW_OWNERS), 20);
         history.add(refused);
-        assertEquals(0, breaches(new RefusedMeansNotExecuted(true)));
+        assertEquals(0, breaches(new RefusedMeansNotExecuted()));
         history.created(new History.Creating(a(1), KEY, id(1), FIRST, Attempt.FIRST, 12));
-        assertEquals(1, breaches(new RefusedMeansNotExecuted(true)));
+        assertEquals(1, breaches(new RefusedMeansNotExecuted()));
         history.violations().clear();
         refused.repeat();
-        assertEquals(0, breaches(new RefusedMeansNotExecuted(true)), "an earlier try may have been carried out");
+        assertEquals(0, breaches(new RefusedMeansNotExecuted()), "an earlier try may have been carried out");
     }
 
     @Test
-    void rejectsReadOfRefusedWriteAfterItsReply() {
+    void rejectsRefusedWriteThatWasStoredAndThenRemoved() {
         operation(1, KEY, true, true, new Outcome.Failed(Failure.WRONG_TYPE));
         create(1, FIRST, a(1), Attempt.FIRST);
-        assertEquals(1, breaches(new RefusedMeansNotExecuted(true)));
-        history.violations().clear();
         create(1, object(context(a(2))), a(2), Attempt.GENERAL);
-        history.withdrawn(id(1));
-        assertEquals(0, breaches(new RefusedMeansNotExecuted(true)));
-        read(2, FIRST);
-        assertEquals(1, breaches(new RefusedMeansNotExecuted(true)));
-        history.violations().clear();
-        assertEquals(0, breaches(new RefusedMeansNotExecuted(false)), "it need not have met what took it back");
-        read(History.Operation.FIRST_OF_ALL, FIRST);
-        assertEquals(1, breaches(new RefusedMeansNotExecuted(false)));
+        read(2, object(context(a(2))));
+        assertEquals(2, breaches(new RefusedMeansNotExecuted()));
     }
 
     private static final List<Key> IN_ORDER =

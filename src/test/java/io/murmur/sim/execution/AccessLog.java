@@ -44,7 +44,7 @@ public final class AccessLog {
 
     /// Adds a plain write, or a program whose reply is unknown.
     public void addWithoutReply(Call call, Batch batch) {
-        history.judged(call.isAcknowledged() || call.isWithdrawn() ? "calls." + call.kind() : "calls.unknown");
+        history.judged(call.isAcknowledged() ? "calls.PLAIN" : "calls.unknown");
         add(
                 call,
                 batch.commands().stream()

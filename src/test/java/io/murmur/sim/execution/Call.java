@@ -1,10 +1,9 @@
 package io.murmur.sim.execution;
 
-/// One request of a client that has ended, and was not refused before it had an effect.
+/// One request of a client that has ended, and was not refused.
 ///
 /// @param replica the index of the node that received the request, or [#NO_REPLICA] if it is no replica of the keys
-/// @param isAcknowledged false if the call was withdrawn, or if its outcome is unknown. An unknown call may take
-///     effect at any later time.
+/// @param isAcknowledged false if the outcome is unknown. Such a call may take effect at any later time.
 /// @param text the request and its reply
 public record Call(
         int client, int replica, Kind kind, long startNanos, long endNanos, boolean isAcknowledged, String text) {
@@ -14,8 +13,6 @@ public record Call(
     public enum Kind {
         /// A read or a write that does not use the engine.
         PLAIN,
-        /// A plain write that its replica has stored, and has then undone because the quorum's state refuses it.
-        WITHDRAWN,
         /// A command, a transaction or a script that the engine executes.
         EXECUTED,
         /// A read of all replicas at the end of the run.
@@ -24,10 +21,6 @@ public record Call(
 
     public boolean isExecuted() {
         return kind == Kind.EXECUTED;
-    }
-
-    public boolean isWithdrawn() {
-        return kind == Kind.WITHDRAWN;
     }
 
     @Override

@@ -73,7 +73,7 @@ final class SequentialClient {
             boolean mayBeFast = route == Connection.Route.PLAIN && first.verb() == Verb.DEL;
             boolean mayMiscount = isOutdated && cluster.shape().isLossy() && mayBeFast;
             Predicate<List<String>> isAllowed = expected -> expected.equals(answer.texts())
-                    || (mayMiscount && countsRemoved(first.verb(), expected.getFirst(), answer.toString()));
+                    || (mayMiscount && countsRemoved(expected.getFirst(), answer.toString()));
             findings.check("G11", key, specification.write(commands, startMillis, now(), isAllowed));
             if (isOutdated && lastWrite != null) {
                 findings.count("G11.outdated");
@@ -88,16 +88,9 @@ final class SequentialClient {
         return "missed." + missed + "." + next;
     }
 
-    /// If an acknowledgement is lost or duplicated, an outdated replica may count a removed key or element as existing.
-    private static boolean countsRemoved(Verb verb, String expected, String actual) {
-        if (OneRedis.isError(expected) || OneRedis.isError(actual)) {
-            return false;
-        }
-        return switch (verb.group()) {
-            case ADD -> Long.parseLong(actual) < Long.parseLong(expected);
-            case DELETE, EXPIRE, REMOVE -> Long.parseLong(actual) > Long.parseLong(expected);
-            case SET, SET_EXPIRING, PERSIST, INCREMENT -> false;
-        };
+    /// If an acknowledgement is lost or duplicated, a `DEL` at an outdated replica may count a removed key.
+    private static boolean countsRemoved(String expected, String actual) {
+        return expected.equals("0") && actual.equals("1");
     }
 
     /// Reads the key at any node.

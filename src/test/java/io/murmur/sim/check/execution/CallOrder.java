@@ -26,14 +26,8 @@ public record CallOrder(Visibility visibility, boolean hasSessions, Calm calm) {
         boolean test(long firstNanos, long lastNanos);
     }
 
-    /// Returns whether `first` can have taken effect before `second` did. A withdrawn write has no effect on a call
-    /// that must know the withdrawal.
+    /// Returns whether `first` can have taken effect before `second` did.
     boolean mayPrecede(Access first, Access second) {
-        if (first.call().isWithdrawn()
-                && first.call().endNanos() < second.call().startNanos()
-                && reaches(first.call(), second.call())) {
-            return false;
-        }
         return first.isOfSameCall(second)
                 ? first.index() < second.index()
                 : !second.call().isAcknowledged()

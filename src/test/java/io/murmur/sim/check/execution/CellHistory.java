@@ -206,19 +206,7 @@ final class CellHistory {
         return timeOf(other) > timeOf(expiry)
                 && order.mayPrecede(other, read)
                 && !order.knows(expiry, other)
-                && !(order.knows(other, expiry)
-                        && startMillis(other) > timeOf(expiry)
-                        && isComplete(other, read)
-                        && !maySeeWithdrawnRenewal(other));
-    }
-
-    /// A renewal is in time if its replica shows the data, even if only because of a renewal that is then withdrawn.
-    private boolean maySeeWithdrawnRenewal(Access renewal) {
-        return expiries.stream()
-                .anyMatch(other -> other.call().isWithdrawn()
-                        && !other.isOfSameCall(renewal)
-                        && timeOf(other) > startMillis(renewal)
-                        && order.mayPrecede(other, renewal));
+                && !(order.knows(other, expiry) && startMillis(other) > timeOf(expiry) && isComplete(other, read));
     }
 
     /// A program reads a quorum before it writes. A plain write learns what its replica lacked only in its second

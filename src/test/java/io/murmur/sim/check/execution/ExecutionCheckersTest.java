@@ -61,36 +61,29 @@ class ExecutionCheckersTest {
         assertRejected("counted twice");
     }
 
+    /// Clients log no refused call, so nothing explains its effect.
     @Test
-    void rejectsWithdrawnIncrementAfterItsReply() {
+    void rejectsEffectOfRefusedIncrement() {
         call(0, 1, FRACTION);
-        withdrawn(2, 5, INTEGER);
-        call(3, 4, shows("40000.5"));
-        call(6, 7, shows("30000.5"));
+        call(3, 4, shows("30000.5"));
         assertAccepted();
-        call(8, 9, shows("40000.5"));
+        call(3, 4, shows("40000.5"));
         assertRejected("not a sum");
     }
 
     @Test
-    void rejectsWithdrawnRenewalAfterItsReply() {
+    void rejectsEffectOfRefusedRenewal() {
         call(0, 1, PUT, expireAt(5));
-        withdrawn(10, 13, expireAt(100));
         call(11, 12, shows("50"));
-        assertAccepted();
-        call(14, 15, shows("50"));
         assertRejected("shown though gone");
     }
 
     @Test
-    void letsOnlyAnOverlappingRenewalBuildOnAWithdrawnOne() {
+    void rejectsRenewalThatBuildsOnARefusedOne() {
         call(0, 1, PUT, expireAt(5));
-        withdrawn(10, 13, expireAt(100));
-        call(14, 15, expireAt(200));
+        call(11, 12, expireAt(200));
         call(20, 21, shows("50"));
         assertRejected("shown though gone");
-        call(11, 12, expireAt(200));
-        assertAccepted();
     }
 
     @Test
@@ -388,11 +381,6 @@ class ExecutionCheckersTest {
     private void finalRead(long startMillis, long endMillis, Action read) {
         long start = startMillis * World.MILLI;
         add(new Call(0, Call.NO_REPLICA, Call.Kind.FINAL, start, endMillis * World.MILLI, true, "final"), cell, read);
-    }
-
-    private void withdrawn(long startMillis, long endMillis, Action action) {
-        long start = startMillis * World.MILLI;
-        add(new Call(2, 0, Call.Kind.WITHDRAWN, start, endMillis * World.MILLI, false, "withdrawn"), FIELD, action);
     }
 
     private void add(Call call, Cell cell, Action action) {

@@ -12,8 +12,7 @@ import java.util.List;
 ///
 /// - An increment that was acknowledged or read counts, unless a call that can have seen it has removed or replaced
 ///   it, or it may have expired.
-/// - No increment counts twice, even if its outcome is unknown. A refused increment does not count, except
-///   until it is withdrawn.
+/// - No increment counts twice, even if its outcome is unknown. A refused increment does not count.
 /// - An increment that was superseded or has expired does not count.
 /// - The number is exactly the sum of a written value and the increments that count.
 public record IncrementsCountOnce(List<Access> accesses, CallOrder order) implements Checker {

@@ -162,7 +162,7 @@ public final class AdditionsAreCounted implements Checker {
         private boolean othersAreUnderWay() {
             return writes.stream()
                     .anyMatch(write -> write.operation() != by
-                            && history.maySee(by, write.change())
+                            && write.change().mayHaveHappened()
                             && write.operation().startNanos() < by.endNanos()
                             && !write.isOverBefore(by));
         }
@@ -189,7 +189,7 @@ public final class AdditionsAreCounted implements Checker {
 
         private boolean mayRemove(Write write, Write add) {
             return write.isOfWholeKey()
-                    && history.maySee(by, write.change())
+                    && write.change().mayHaveHappened()
                     && write.operation() != by
                     && write.operation().startNanos() < by.endNanos()
                     && !write.isOverBefore(add.operation());
@@ -200,7 +200,7 @@ public final class AdditionsAreCounted implements Checker {
             List<Write> ends = writes.stream()
                     .filter(write -> !write.isAddition()
                             && write.change().mutation().end() != Lifetime.PLAIN
-                            && history.maySee(by, write.change())
+                            && write.change().mayHaveHappened()
                             && write.operation().startNanos() < by.endNanos())
                     .toList();
             return ends.isEmpty() || ends.stream().anyMatch(end -> removesExpiries(end, ends));
@@ -229,7 +229,7 @@ public final class AdditionsAreCounted implements Checker {
                     && removal.operation().endedBefore(by)
                     && writes.stream()
                             .filter(Write::isAddition)
-                            .filter(add -> history.maySee(by, add.change()) && add.operation() != by)
+                            .filter(add -> add.change().mayHaveHappened() && add.operation() != by)
                             .allMatch(add -> add.isOverBefore(removal.operation())
                                     || (!add.names().contains(name)
                                             && removal.operation().endedBefore(add.operation())));

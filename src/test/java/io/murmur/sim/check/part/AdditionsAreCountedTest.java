@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The checker of HyperLogLogs accepts correct histories and rejects each kind of wrong one.
 class AdditionsAreCountedTest {
@@ -176,18 +176,15 @@ class AdditionsAreCountedTest {
         assertEquals(1, breaches(1));
     }
 
-    /// The read begins at 900 ms.
+    /// The read begins at 900 ms, before or after the refusal.
     @ParameterizedTest
-    @CsvSource({"true, 1000, false", "true, 500, true", "false, 1000, true"})
-    void acceptsRefusedExpiryOnlyIfWithdrawnAndBeforeReply(boolean isWithdrawn, long took, boolean isRejected) {
+    @ValueSource(longs = {1000, 500})
+    void rejectsEffectOfRefusedExpiry(long took) {
         add(1, 1);
         var expiry = new Mutation.Expire(World.wallMillis(100 * World.MILLI));
         change(2, expiry, new Outcome.Failed(Failure.NO_SUCH_KEY), took);
-        if (isWithdrawn) {
-            history.withdrawn(new OperationId(1, 2));
-        }
         delete(91);
         breaches();
-        assertEquals(isRejected, history.violations().stream().anyMatch(found -> found.startsWith("not counted")));
+        assertTrue(history.violations().stream().anyMatch(found -> found.startsWith("not counted")));
     }
 }

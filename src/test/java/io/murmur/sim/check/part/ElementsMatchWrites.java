@@ -152,7 +152,7 @@ public final class ElementsMatchWrites implements Checker {
                     .anyMatch(change -> !change.equals(put)
                             && change.operation() != by
                             && puts(change.mutation(), name)
-                            && history.maySee(by, change)
+                            && change.mayHaveHappened()
                             && change.operation().endNanos() > by.startNanos()
                             && change.operation().startNanos() < by.endNanos());
         }
@@ -197,7 +197,7 @@ public final class ElementsMatchWrites implements Checker {
                 case Mutation.Expire _, TypeChange _, WriteContent _, Mutation.Recorded _ -> false;
             };
             return removes
-                    && history.maySee(by, change)
+                    && change.mayHaveHappened()
                     && change.operation() != put.operation()
                     && change.operation() != by
                     && change.operation().startNanos() < by.endNanos()
@@ -209,7 +209,7 @@ public final class ElementsMatchWrites implements Checker {
             List<History.Change> ends = changes.stream()
                     .filter(change -> change.mutation() instanceof Mutation.Expire)
                     .filter(change ->
-                            history.maySee(by, change) && change.operation().startNanos() < by.endNanos())
+                            change.mayHaveHappened() && change.operation().startNanos() < by.endNanos())
                     .toList();
             return ends.isEmpty() || ends.stream().anyMatch(end -> removesExpiries(end, ends));
         }
@@ -242,7 +242,7 @@ public final class ElementsMatchWrites implements Checker {
                     && removal.operation().endedBefore(by)
                     && changes.stream()
                             .filter(put -> puts(put.mutation(), name))
-                            .filter(put -> history.maySee(by, put) && put.operation() != by)
+                            .filter(put -> put.mayHaveHappened() && put.operation() != by)
                             .allMatch(put ->
                                     put.isAcknowledged() && put.operation().endedBefore(removal.operation()));
         }

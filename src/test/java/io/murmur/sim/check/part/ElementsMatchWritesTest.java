@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The checker of elements accepts correct histories and rejects each kind of wrong one.
 class ElementsMatchWritesTest {
@@ -79,9 +80,8 @@ class ElementsMatchWritesTest {
         history.note(new Fact.Sent(history.operations().getLast(), put));
     }
 
-    private void withdrawn(long number, Mutation mutation, long millis) {
+    private void refused(long number, Mutation mutation, long millis) {
         change(number, mutation, new Outcome.Failed(Failure.WRONG_TYPE), millis);
-        history.withdrawn(id(number));
     }
 
     /// Adds a read that shows nothing, and counts the violations of one kind.
@@ -212,45 +212,36 @@ class ElementsMatchWritesTest {
         assertTrue(breaches(3) > 0);
     }
 
-    @Test
-    void acceptsRefusedElementShownBeforeReply() {
+    /// The read begins before or after the refusal.
+    @ParameterizedTest
+    @ValueSource(longs = {500, 5})
+    void rejectsElementOfRefusedPut(long millis) {
         change(1, PUT);
         change(2, REMOVE);
-        withdrawn(3, PUT, 500);
-        assertEquals(0, breaches(3));
-    }
-
-    @Test
-    void rejectsRefusedElementShownAfterReply() {
-        change(1, PUT);
-        change(2, REMOVE);
-        withdrawn(3, PUT, 5);
+        refused(3, PUT, millis);
         assertTrue(breaches(3) > 0);
     }
 
     /// The read begins at 200 ms, and the `SET` after it explains the refusal.
     @ParameterizedTest
-    @CsvSource({"true, 500, 0", "true, 175, 1", "false, 500, 1"})
-    void acceptsRefusedRemovalOrExpiryOnlyIfWithdrawnAndBeforeReply(boolean isWithdrawn, long millis, int expected) {
+    @ValueSource(longs = {500, 175})
+    void rejectsEffectOfRefusedRemovalOrExpiry(long millis) {
         for (Mutation mutation : List.of(REMOVE, new Mutation.Expire(World.wallMillis(100 * World.MILLI)))) {
             history = new History(new Partitions(2));
             change(1, PUT);
-            change(2, mutation, new Outcome.Failed(Failure.WRONG_TYPE), millis);
-            if (isWithdrawn) {
-                history.withdrawn(id(2));
-            }
+            refused(2, mutation, millis);
             change(21, Mutation.set(Value.of("text")));
-            assertEquals(expected, breachesOf("an element is not there"), mutation::toString);
+            assertEquals(1, breachesOf("an element is not there"), mutation::toString);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"500, 0", "35, 1"})
-    void acceptsReplyThatMissesElementOfWithdrawnRemovalOnlyBeforeItsReply(long millis, int expected) {
+    @ValueSource(longs = {500, 35})
+    void rejectsReplyThatMissesElementOfRefusedRemoval(long millis) {
         change(1, PUT);
-        withdrawn(2, REMOVE, millis);
+        refused(2, REMOVE, millis);
         change(6, REMOVE, written(0), 5);
-        assertEquals(expected, breachesOf("answered as if there was no"));
+        assertEquals(1, breachesOf("answered as if there was no"));
     }
 
     @Test
