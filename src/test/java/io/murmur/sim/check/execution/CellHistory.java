@@ -168,9 +168,9 @@ final class CellHistory {
                                                 && startMillis(later) > timeOf(expiry))));
     }
 
-    /// A plain write does not count here, because its second round can create it again after it was seen.
+    /// A plain `SET` does not count here, because its second round can create it again after it was seen.
     private boolean hasSeen(Access other, Access write) {
-        return write.call().isExecuted() && readsBefore(other).stream().anyMatch(read -> shows(read, write));
+        return !isPlainSet(write) && readsBefore(other).stream().anyMatch(read -> shows(read, write));
     }
 
     /// Returns whether the read must know of an expiry time of the write that has passed.
@@ -209,10 +209,17 @@ final class CellHistory {
                 && !(order.knows(other, expiry) && startMillis(other) > timeOf(expiry) && isComplete(other, read));
     }
 
-    /// A program reads a quorum before it writes. A plain write learns what its replica lacked only in its second
-    /// round, and until then it is concurrent with those earlier writes.
+    /// A plain `SET` learns what its replica lacked only in its second round, and until then it is concurrent with
+    /// those earlier writes. Programs, increments, expiries and puts of elements read a quorum first.
     private boolean isComplete(Access write, Access read) {
-        return write.call().isExecuted() || order.precedes(write, read);
+        return !isPlainSet(write) || order.precedes(write, read);
+    }
+
+    /// Returns whether the access is the value or the expiry time of a `SET` that does not use the engine.
+    private boolean isPlainSet(Access write) {
+        return !write.call().isExecuted()
+                && write.cell().element() == null
+                && replacements.stream().anyMatch(write::isOfSameCall);
     }
 
     private static boolean isCertain(Access access) {

@@ -241,20 +241,26 @@ class ExecutionCheckersTest {
     }
 
     @Test
-    void letsOnlyAnUnfinishedPlainPersistMissAnExpiry() {
-        call(0, 1, PUT, expireAt(10));
-        add(
-                new Call(1, 0, Call.Kind.PLAIN, 20 * World.MILLI, 21 * World.MILLI, false, ""),
-                FIELD,
-                expireAt(Long.MAX_VALUE));
-        call(30, 31, shows("50"));
-        assertAccepted();
+    void rejectsUnfinishedPersistThatMissesAnExpiry() {
+        for (Call.Kind kind : List.of(Call.Kind.PLAIN, Call.Kind.EXECUTED)) {
+            accesses.clear();
+            call(0, 1, PUT, expireAt(10));
+            add(new Call(1, 0, kind, 20 * World.MILLI, 21 * World.MILLI, false, ""), FIELD, expireAt(Long.MAX_VALUE));
+            call(30, 31, shows("50"));
+            assertRejected("shown though gone");
+        }
+    }
 
-        accesses.removeIf(access -> !access.call().isExecuted());
-        add(
-                new Call(1, 0, Call.Kind.EXECUTED, 20 * World.MILLI, 21 * World.MILLI, false, ""),
-                FIELD,
-                expireAt(Long.MAX_VALUE));
+    @Test
+    void letsOnlyAPlainSetReturnAfterARemovalHasSeenIt() {
+        var plain = new Call(2, 0, Call.Kind.PLAIN, 0, 10 * World.MILLI, true, "plain");
+        for (Cell written : List.of(TEXT, FIELD)) {
+            assertEquals(List.of(), violations());
+            cell = written;
+            add(plain, cell, PUT);
+            call(2, 3, shows("50"), REMOVE);
+            call(11, 12, shows("50"));
+        }
         assertRejected("shown though gone");
     }
 
