@@ -55,7 +55,7 @@ class LeaderlessEvictionSimulationTest {
     @ParameterizedTest
     @CsvSource({
         "EVICT_AFTER_ASKING_REPLICAS, 0, evicted without knowing",
-        "EVICT_ONLY_EXAMINED_OBJECT, 6, evicted though it has changed",
+        "EVICT_ONLY_EXAMINED_OBJECT, 7, evicted though it has changed",
         "EVICTION_HIDES_NO_NEWER_WRITE, 324, hidden by an eviction"
     })
     void detectsDisabledSafeguard(Safeguard off, long seed, String violation) {
