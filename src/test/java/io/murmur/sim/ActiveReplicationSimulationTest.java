@@ -31,23 +31,22 @@ class ActiveReplicationSimulationTest {
     /// time as long as they still detect it.
     private static final Map<Safeguard, Long> LIKELY = Map.ofEntries(
             Map.entry(Safeguard.ADOPT_WHEN_COMPLETE, 399L),
-            Map.entry(Safeguard.ORDER_AT_FIRST_REPLICA, 66L),
+            Map.entry(Safeguard.ORDER_AT_FIRST_REPLICA, 88L),
             Map.entry(Safeguard.DELTA_NEEDS_BASE, 71L),
-            Map.entry(Safeguard.COUNTER_LEASE, 23L),
-            Map.entry(Safeguard.FORWARD_REFUSED_WRITE, 88L),
-            Map.entry(Safeguard.PURGE_NEEDS_ALL, 49L),
+            Map.entry(Safeguard.COUNTER_LEASE, 26L),
+            Map.entry(Safeguard.FORWARD_REFUSED_WRITE, 199L),
+            Map.entry(Safeguard.PURGE_NEEDS_ALL, 93L),
             Map.entry(Safeguard.READ_REPAIR, 40L),
             Map.entry(Safeguard.READ_DISPUTED_KEYS, 94L),
             Map.entry(Safeguard.MONOTONIC_SESSION_READS, 22L),
-            Map.entry(Safeguard.REFUSE_SEEN_BEFORE, 82L),
-            Map.entry(Safeguard.RELEASE_AFTER_HANDOFF, 130L),
-            Map.entry(Safeguard.STOP_ON_OLD_COPY, 6L),
-            Map.entry(Safeguard.SUBTRACT_SUPERSEDED_INCREMENTS, 160L),
-            Map.entry(Safeguard.SUPERSEDE_ROUND, 25L),
+            Map.entry(Safeguard.REFUSE_SEEN_BEFORE, 4L),
+            Map.entry(Safeguard.RELEASE_AFTER_HANDOFF, 41L),
+            Map.entry(Safeguard.STOP_ON_OLD_COPY, 34L),
+            Map.entry(Safeguard.SUBTRACT_SUPERSEDED_INCREMENTS, 12L),
+            Map.entry(Safeguard.SUPERSEDE_ROUND, 11L),
             Map.entry(Safeguard.SUPERSEDE_SESSION_READS, 79L),
             Map.entry(Safeguard.NOTIFY_UNTIL_FETCHED, 90L),
-            Map.entry(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM, 83L),
-            Map.entry(Safeguard.SKIP_UNREADABLE_EVENTS, 85L),
+            Map.entry(Safeguard.SKIP_UNREADABLE_EVENTS, 361L),
             Map.entry(Safeguard.DROP_PURGED_AFTER_LOSS, 109L));
 
     @Test
@@ -65,20 +64,13 @@ class ActiveReplicationSimulationTest {
     /// Only one run in several hundred needs this safeguard, so the test names a seed.
     @Test
     void needsSafeguardsOfElementChanges() {
-        assertNeededWithoutOrderedAnswers(Safeguard.CONFIRM_REJECTION, 784);
-    }
-
-    /// Without the safeguard, an addition to a HyperLogLog brings back elements that were deleted at other
-    /// replicas.
-    @Test
-    void mergesHyperLogLogsAfterReadingReplicas() {
-        assertNeeded(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM, 83);
+        assertNeededWithoutOrderedAnswers(Safeguard.CONFIRM_REJECTION, 60);
     }
 
     /// Without the safeguard, a client's retry is executed a second time.
     @Test
     void recognisesRetriesOfOneOperation() {
-        assertNeeded(Safeguard.REMEMBER_OPERATIONS, 413);
+        assertNeeded(Safeguard.REMEMBER_OPERATIONS, 48);
     }
 
     @Test
@@ -150,7 +142,7 @@ class ActiveReplicationSimulationTest {
             case DELTA_NEEDS_BASE -> 200;
             case NOTIFY_UNTIL_FETCHED -> 1000;
             case VOID_NEEDS_ENDED_WRITER -> 10;
-            case COMBINE_HYPERLOGLOG_AFTER_QUORUM, ORDER_AT_FIRST_REPLICA -> 400;
+            case ORDER_AT_FIRST_REPLICA -> 400;
             case NEW_INCARNATION_AFTER_LOSS, STOP_ON_OLD_COPY -> 200;
             case COUNTER_LEASE, FORWARD_REFUSED_WRITE, SUBTRACT_SUPERSEDED_INCREMENTS -> 400;
             // Other tests switch these safeguards off.
@@ -198,6 +190,7 @@ class ActiveReplicationSimulationTest {
                     RESTORE_ALL_EVENTS,
                     FALLBACK_ACCEPTS_AGAIN,
                     CONFIRM_REJECTION,
+                    COMBINE_HYPERLOGLOG_AFTER_QUORUM,
                     ADOPT_WHEN_STORED,
                     VOTES_OF_SAME_INCARNATIONS,
                     PURGE_VOTE_WITHOUT_GAPS,

@@ -34,7 +34,7 @@ class LateRetrySimulationTest {
     /// A node whose own clock is behind is refilled while a member runs 0.7, and is then asked for an earlier id.
     @Test
     void estimatesOperationIdsByTheTimeOfTheCluster() {
-        Simulation.Result result = Simulation.runWithLateRetries(1_010_800_694, Safeguards.ALL);
+        Simulation.Result result = Simulation.runWithLateRetries(7_289, Safeguards.ALL);
         assertEquals(List.of(), result.violations(), result::report);
     }
 
@@ -56,7 +56,7 @@ class LateRetrySimulationTest {
     void needsTheOperationIdsOfTheSources() {
         PinnedSeed.assertNeeds(
                 Safeguard.COPY_OPERATIONS,
-                1_077,
+                857,
                 (seed, safeguards) ->
                         Simulation.runWithLateRetries(seed, safeguards).violations());
     }

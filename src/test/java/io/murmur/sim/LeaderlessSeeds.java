@@ -78,7 +78,7 @@ enum LeaderlessSeeds {
             "AdditionsAreCounted.gone", 71L,
             "AdditionsAreCounted.refusals", 71L,
             "ElementsMatchWrites.replaced", 91L,
-            "ElementsMatchWrites.answers", 2L,
+            "ElementsMatchWrites.answers", 59L,
             "RepliesMatchSerialOrder.changes", 7L,
             "RepliesMatchSerialOrder.increments", 1L);
 

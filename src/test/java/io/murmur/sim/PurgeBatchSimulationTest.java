@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PurgeBatchSimulationTest {
 
     @ParameterizedTest
-    @CsvSource({"PURGE_NEEDS_ALL, 130", "REFUSE_SEEN_BEFORE, 87"})
+    @CsvSource({"PURGE_NEEDS_ALL, 119", "REFUSE_SEEN_BEFORE, 87"})
     void detectsDisabledSafeguard(Safeguard off, long seed) {
         PinnedSeed.assertNeeds(
                 off,

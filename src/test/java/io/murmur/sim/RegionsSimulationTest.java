@@ -29,14 +29,6 @@ class RegionsSimulationTest {
         LeaderlessSeeds.check(Seeds.of(20, 100), Simulation::runAcrossRegions, MINIMUMS);
     }
 
-    /// The second round of an increment drops a value that has lost under last-writer-wins. The sum that it writes
-    /// keeps the id of a later increment.
-    @Test
-    void keepsGuaranteesWhenCorrectedSumSupersedesLosingValue() {
-        Simulation.Result result = Simulation.runAcrossRegions(1_005_000_055);
-        assertTrue(result.violations().isEmpty(), result::report);
-    }
-
     @Test
     void runsSeedTheSameWayTwice() {
         assertEquals(

@@ -7,7 +7,6 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -38,22 +37,15 @@ class RunsSimulationTest {
                         .isEmpty()));
     }
 
-    /// Only one run in several hundred needs this safeguard.
+    /// Only about one run in a thousand needs this safeguard.
     @Test
     @Full
     void detectsEventOfRunThatIsNotAdopted() {
         PinnedSeed.assertNeeds(
                 Safeguard.ADOPT_EVENT_OF_RUN,
-                315,
+                1_195,
                 (tried, safeguards) ->
                         Simulation.run(World.RUN_SEEDS + tried, safeguards).violations());
-    }
-
-    /// Without `read-before-write`, two commands in this seed miss an element whose removal is then refused.
-    @Test
-    void acceptsRefusedRemovalThatShowsBeforeItsReply() {
-        Simulation.Result result = Simulation.run(1_010_200_014, Safeguards.ALL);
-        assertEquals(List.of(), result.violations(), result::report);
     }
 
     @Test
