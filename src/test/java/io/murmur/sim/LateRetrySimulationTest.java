@@ -45,6 +45,13 @@ class LateRetrySimulationTest {
         assertEquals(List.of(), result.violations(), result::report);
     }
 
+    /// One of three replicas is refilled while N grows to 4 with R = 2, and a client's clock is behind.
+    @Test
+    void needsNoClockForARefillWhileReplicasAreAdded() {
+        Simulation.Result result = Simulation.runWithLateRetries(1_011_300_677, Safeguards.ALL);
+        assertEquals(List.of(), result.violations(), result::report);
+    }
+
     @Test
     void reportsTheTestAndSeedThatReplayTheRun() {
         long seed = 1;

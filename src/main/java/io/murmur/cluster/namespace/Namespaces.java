@@ -3,7 +3,6 @@ package io.murmur.cluster.namespace;
 import io.murmur.capacity.Evictable;
 import io.murmur.capacity.SizeLimit;
 import io.murmur.machine.Key;
-import io.murmur.machine.dialogue.Quorums;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +22,6 @@ public final class Namespaces implements NamespaceSource {
     private final List<Namespace> named;
     private final List<Namespace> all;
     private final List<byte[]> prefixes;
-    private final boolean isChanging;
     private final List<Integer> groupRanges;
     private final List<Integer> homeIndexes;
     private final byte @Nullable [] reservedPrefix;
@@ -31,14 +29,8 @@ public final class Namespaces implements NamespaceSource {
     private final String reserved;
     private final List<SizeLimit> databaseLimits;
 
-    /// The bounds of each namespace during a plan, in the order of [#all]. Empty if its rules are not known.
-    private final List<PlanBounds> planBounds;
-
-    /// What holds for the operations of a namespace under both the old and the new rules of a plan.
-    ///
-    /// @param writeQuorum the smaller W
-    /// @param witnesses the greater result of [#witnessesOf]
-    private record PlanBounds(int writeQuorum, int witnesses) {}
+    /// The bounds of each namespace, in the order of [#all]. Empty unless a plan changes the rules.
+    private final List<QuorumBounds> planBounds;
 
     /// Creates the set of namespaces.
     ///
@@ -50,7 +42,6 @@ public final class Namespaces implements NamespaceSource {
                 named,
                 IntStream.rangeClosed(0, named.size()).boxed().toList(),
                 IntStream.rangeClosed(0, named.size()).boxed().toList(),
-                false,
                 null,
                 Collections.nCopies(Key.DATABASES, SizeLimit.NONE),
                 List.of());
@@ -61,13 +52,11 @@ public final class Namespaces implements NamespaceSource {
             List<Namespace> named,
             List<Integer> groupRanges,
             List<Integer> homeIndexes,
-            boolean isChanging,
             @Nullable String reserved,
             List<SizeLimit> databaseLimits,
-            List<PlanBounds> planBounds) {
+            List<QuorumBounds> planBounds) {
         this.planBounds = List.copyOf(planBounds);
         this.databaseLimits = List.copyOf(databaseLimits);
-        this.isChanging = isChanging;
         this.groupRanges = List.copyOf(groupRanges);
         this.homeIndexes = List.copyOf(homeIndexes);
         this.reserved = reserved == null ? "" : reserved;
@@ -93,31 +82,36 @@ public final class Namespaces implements NamespaceSource {
     /// @param reserved a namespace that is being added or removed, or changes its protocol, so that its keys
     ///     must not be used; null if there is none
     public Namespaces whileChanging(@Nullable String reserved) {
-        return new Namespaces(
-                defaultNamespace, named, groupRanges, homeIndexes, true, reserved, databaseLimits, List.of());
+        return withPlan(reserved, Collections.nCopies(all.size(), QuorumBounds.UNKNOWN));
     }
 
     /// Like [#whileChanging(String)], for a plan that replaces the namespaces `before` by `after`.
     public Namespaces whileChanging(
             @Nullable String reserved, Namespaces before, int replicasBefore, Namespaces after, int replicasAfter) {
-        List<PlanBounds> bounds = all.stream()
-                .map(namespace -> new PlanBounds(
-                        Math.min(before.writeQuorumOf(namespace), after.writeQuorumOf(namespace)),
-                        Math.max(
-                                before.witnessesOf(namespace.name(), replicasBefore),
-                                after.witnessesOf(namespace.name(), replicasAfter))))
-                .toList();
-        return new Namespaces(
-                defaultNamespace, named, groupRanges, homeIndexes, true, reserved, databaseLimits, bounds);
+        return withPlan(
+                reserved,
+                all.stream()
+                        .map(namespace -> Stream.concat(
+                                        before.boundsOf(namespace.name(), replicasBefore),
+                                        after.boundsOf(namespace.name(), replicasAfter))
+                                .reduce(QuorumBounds::weakest)
+                                .orElse(QuorumBounds.UNKNOWN))
+                        .toList());
     }
 
-    /// Returns the W of the namespace with the same name, or that of `other` if there is none.
-    private int writeQuorumOf(Namespace other) {
+    /// Returns the bounds of the namespace called `name`, if there is one.
+    private Stream<QuorumBounds> boundsOf(String name, int replicas) {
         return all.stream()
-                .filter(namespace -> namespace.name().equals(other.name()))
-                .findFirst()
-                .orElse(other)
-                .writeQuorum();
+                .filter(namespace -> namespace.name().equals(name))
+                .map(namespace -> QuorumBounds.of(namespace, replicas));
+    }
+
+    private Namespaces withPlan(@Nullable String reserved, List<QuorumBounds> bounds) {
+        return new Namespaces(defaultNamespace, named, groupRanges, homeIndexes, reserved, databaseLimits, bounds);
+    }
+
+    private boolean isChanging() {
+        return !planBounds.isEmpty();
     }
 
     /// Returns a copy with other numbers for the Raft groups.
@@ -125,7 +119,7 @@ public final class Namespaces implements NamespaceSource {
     /// @param ranges the range of each namespace (see [#groupRangeAt]), in the order of [#all]
     /// @param homes the home index of each namespace (see [#homeIndexAt]), in the same order
     public Namespaces withGroupNumbers(List<Integer> ranges, List<Integer> homes) {
-        return new Namespaces(defaultNamespace, named, ranges, homes, false, null, databaseLimits, List.of());
+        return new Namespaces(defaultNamespace, named, ranges, homes, null, databaseLimits, List.of());
     }
 
     /// Returns a copy with other limits for the numbered databases.
@@ -133,14 +127,7 @@ public final class Namespaces implements NamespaceSource {
     /// @param limits the limit of each database, in the order of their numbers
     public Namespaces withDatabaseLimits(List<SizeLimit> limits) {
         return new Namespaces(
-                defaultNamespace,
-                named,
-                groupRanges,
-                homeIndexes,
-                isChanging,
-                hasReserved() ? reserved : null,
-                limits,
-                planBounds);
+                defaultNamespace, named, groupRanges, homeIndexes, hasReserved() ? reserved : null, limits, planBounds);
     }
 
     /// Returns which keys of a namespace in a database may be evicted, by either of their limits.
@@ -199,7 +186,7 @@ public final class Namespaces implements NamespaceSource {
     /// one.
     public int writeQuorumMin() {
         // While a plan changes the quorums, the earlier ones are not known here, so assume the smallest.
-        return isChanging
+        return isChanging()
                 ? 1
                 : all.stream().mapToInt(Namespace::writeQuorum).min().orElse(1);
     }
@@ -207,15 +194,13 @@ public final class Namespaces implements NamespaceSource {
     /// Returns how many replicas are certain to hold an acknowledged write of `key`, unless its client asked for a
     /// smaller W. While a plan raises W, new writes use the greater value, but earlier ones have not reached it.
     public int holdersOf(Key key) {
-        if (!isChanging) {
-            return of(key).writeQuorum();
-        }
-        return planBounds.isEmpty() ? 1 : planBounds.get(indexOf(key)).writeQuorum();
+        return isChanging() ? planBounds.get(indexOf(key)).holders() : of(key).writeQuorum();
     }
 
-    /// Returns [#witnessesOf] the key's namespace while a plan changes the rules, and otherwise 0.
+    /// Returns how many replicas the lookup of a retried write must ask while a plan changes the rules, and
+    /// otherwise 0.
     public int witnessesDuringPlan(Key key, int replicas) {
-        return isChanging ? witnessesOf(of(key).name(), replicas) : 0;
+        return isChanging() ? planBounds.get(indexOf(key)).witnesses(replicas) : 0;
     }
 
     /// Returns the smaller of [#writeQuorumMin] and the smallest R.
@@ -225,25 +210,10 @@ public final class Namespaces implements NamespaceSource {
                 all.stream().mapToInt(Namespace::readQuorum).min().orElse(1));
     }
 
-    /// Returns how many of a partition's replicas together know every operation of a namespace that was
-    /// acknowledged or read, or 0 if there is no such namespace.
-    ///
-    /// At most N - min(W, R) replicas lack such an operation. Moves do not raise that number, because a node that
-    /// joins copies the operation ids. But they need not lower it either, because the nodes that leave may be those
-    /// that knew the operation. So while a plan runs, the old and the new rules both count, each with its own N.
-    /// The new rules count because an abort swaps the two.
-    public int witnessesOf(String name, int replicas) {
-        int index = all.stream().map(Namespace::name).toList().indexOf(name);
-        if (index < 0) {
-            return 0;
-        } else if (isChanging) {
-            return planBounds.isEmpty()
-                    ? replicas
-                    : Math.min(replicas, planBounds.get(index).witnesses());
-        }
-        Namespace namespace = all.get(index);
-        int quorum = Math.min(namespace.writeQuorum(), namespace.readQuorum());
-        return Quorums.intersecting(replicas, Math.min(replicas, quorum));
+    /// Returns from how many of a partition's replicas a node must copy the operation ids, to cover every operation
+    /// that was acknowledged or read in the namespace at the index `index` of [#all].
+    public int operationSourcesAt(int index, int replicas) {
+        return (isChanging() ? planBounds.get(index) : QuorumBounds.of(all.get(index), replicas)).sources(replicas);
     }
 
     public Namespace defaultNamespace() {

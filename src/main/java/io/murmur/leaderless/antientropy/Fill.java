@@ -1,7 +1,9 @@
 package io.murmur.leaderless.antientropy;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.Move;
+import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.version.PartitionClock;
@@ -9,6 +11,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///    [PurgedKeyCleanup], if this node is about to count as a replica.
 /// 3. [OperationCopy] runs unless this is only the first stage of a move.
 /// 4. After the cleanup, if the peer is the last one needed, the local replica is notified that it has joined.
+/// 5. [OperationHandover] runs after the last peer, if a replica leaves and none joins.
 final class Fill {
 
     /// The work of one fill.
@@ -34,8 +38,9 @@ final class Fill {
     private final Task task;
     private final ClusterState cluster;
     private ExchangePhase phase;
-    /// Whether all phases are done, so that only replies of the local replica are outstanding.
+    /// Whether all phases are done, so that only replies of the local replica or the handover are outstanding.
     private boolean isFinishing;
+    private @Nullable OperationHandover handover;
     private @Nullable String failure;
 
     Fill(ExchangePhase.Context context, Task task, ClusterState cluster) {
@@ -52,19 +57,28 @@ final class Fill {
 
     void onReply(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (context.requests().acceptReply(from, reply)) {
-            phase.onReply(reply, now, out);
+            if (handover == null) {
+                phase.onReply(reply, now, out);
+            } else {
+                handover.onReply(reply, now, out);
+            }
             advance(now, out);
         }
     }
 
     void onStored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (context.onStored(reply, now, out)) {
+        if (handover != null) {
+            handover.onStored(reply);
+        } else if (context.onStored(reply, now, out)) {
             advance(now, out);
         }
     }
 
     void tick(Now now, Outputs<ExchangeNotice> out) {
         context.tick(now, out);
+        if (handover != null) {
+            handover.tick(now, out);
+        }
         advance(now, out);
     }
 
@@ -80,6 +94,7 @@ final class Fill {
         }
         if (phase instanceof OperationCopy) {
             finish(now, out);
+            beginHandover(now, out);
             return;
         }
         if (phase instanceof ClockCatchUp clocks && needsSweep(clocks)) {
@@ -102,11 +117,34 @@ final class Fill {
                 || !context.settings().safeguards().has(Safeguard.COPY_OPERATIONS)) {
             finish(now, out);
         } else {
-            // A node that is a replica already is one of the sources itself. If it has lost data, its rebuild
-            // replaces the lost ids.
-            int sources = context.sourcesNeeded() + (cluster.isReplica(task.partition()) ? 1 : 0);
-            phase = new OperationCopy(context, cluster, List.of(task.partition()), sources, /* isRefill= */ false);
+            phase = new OperationCopy(context, cluster, List.of(task.partition()), sources(), /* isRefill= */ false);
             phase.begin(now, out);
+        }
+    }
+
+    /// Returns the number of replicas whose ids this node will have. A node that is a replica already is one of them
+    /// itself. If it has lost data, its rebuild replaces the lost ids.
+    private int sources() {
+        return context.sourcesNeeded() + (cluster.isReplica(task.partition()) ? 1 : 0);
+    }
+
+    /// Starts an [OperationHandover] if the move needs one, and if another replica stays.
+    private void beginHandover(Now now, Outputs<ExchangeNotice> out) {
+        PartitionMap.ReplicaSet replicas = cluster.replicasOf(task.partition());
+        boolean dropsReplica = replicas.isInStage(Move.Stage.JOINT) && replicas.joining() == null;
+        if (!task.isLast()
+                || !dropsReplica
+                || !context.settings().sweep().features().has(Feature.OPERATION_COPIES)) {
+            return;
+        }
+        NodeId receiver = replicas.nodesAfterMove().stream()
+                .filter(node -> !node.equals(cluster.self()) && !cluster.isLost(node))
+                // `false` sorts first, so a reachable node is chosen if there is one.
+                .min(Comparator.comparing(node -> !cluster.isReachable(node)))
+                .orElse(null);
+        if (receiver != null) {
+            handover = new OperationHandover(context, task, receiver, sources());
+            handover.begin(now, out);
         }
     }
 
@@ -150,6 +188,6 @@ final class Fill {
     }
 
     boolean isDone() {
-        return failure != null || (isFinishing && context.stores().isDone());
+        return failure != null || (isFinishing && context.stores().isDone() && (handover == null || handover.isDone()));
     }
 }

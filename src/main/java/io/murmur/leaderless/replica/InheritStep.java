@@ -1,7 +1,6 @@
 package io.murmur.leaderless.replica;
 
 import io.murmur.cluster.features.Feature;
-import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ClusterState;
@@ -43,9 +42,10 @@ final class InheritStep {
         if (batch.features().has(Feature.OPERATION_COPIES)) {
             record(new ReplicaEvent.OperationsInherited(partition, request.bounds()));
             Namespaces current = namespaces.current();
-            for (Namespace namespace : current.all()) {
-                if (!hasEnoughSources(request, current, namespace)) {
-                    var estimate = new OperationBounds(0, List.of(OperationId.ofNamespace(namespace.name(), present)));
+            for (int index = 0; index < current.all().size(); index++) {
+                if (!hasEnoughSources(request, current, index)) {
+                    String name = current.all().get(index).name();
+                    var estimate = new OperationBounds(0, List.of(OperationId.ofNamespace(name, present)));
                     record(new ReplicaEvent.OperationsInherited(partition, estimate));
                 }
             }
@@ -56,14 +56,14 @@ final class InheritStep {
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
-    private boolean hasEnoughSources(ReplicaRequest.Inherit request, Namespaces current, Namespace namespace) {
+    private boolean hasEnoughSources(ReplicaRequest.Inherit request, Namespaces current, int namespaceIndex) {
         ClusterState cluster = batch.cluster();
         List<NodeId> replicas =
                 cluster.replicasOf(request.routing().partition()).nodes();
         long intact = replicas.stream()
                 .filter(node -> node.equals(cluster.self()) ? !request.isRefill() : !cluster.isLost(node))
                 .count();
-        return Math.min(request.sources(), intact) >= current.witnessesOf(namespace.name(), replicas.size());
+        return Math.min(request.sources(), intact) >= current.operationSourcesAt(namespaceIndex, replicas.size());
     }
 
     /// Records that this replica has copied the data of the other replicas. The ids in its window may stem from a time

@@ -119,13 +119,14 @@ final class ClusterRulesTest {
 
     @Test
     void countsWitnessesByTheOldAndTheNewRules() throws BadSettings {
-        assertEquals(2, inForce(rules, rules).witnessesOf("default", 3));
+        assertEquals(2, inForce(rules, rules).operationSourcesAt(0, 3));
         Rules weak = with("default", "write-quorum=1", "read-quorum=3");
-        assertEquals(3, inForce(rules, weak).witnessesOf("default", 3));
-        assertEquals(3, inForce(weak, rules).witnessesOf("default", 3));
-        assertEquals(2, inForce(rules, with("accounts", "protocol=raft")).witnessesOf("default", 3));
-        assertEquals(2, inForce(rules, ClusterRules.withReplicas(rules, "4")).witnessesOf("default", 3));
-        assertEquals(3, inForce(rules, ClusterRules.withReplicas(rules, "4")).witnessesOf("cache", 3));
+        assertEquals(3, inForce(rules, weak).witnessesDuringPlan(Key.of("k"), 3));
+        assertEquals(3, inForce(weak, rules).witnessesDuringPlan(Key.of("k"), 3));
+        assertEquals(2, inForce(rules, with("accounts", "protocol=raft")).witnessesDuringPlan(Key.of("k"), 3));
+        assertEquals(2, inForce(rules, ClusterRules.withReplicas(rules, "4")).witnessesDuringPlan(Key.of("k"), 3));
+        assertEquals(
+                3, inForce(rules, ClusterRules.withReplicas(rules, "4")).witnessesDuringPlan(Key.of("cache:k"), 3));
     }
 
     @Test
@@ -141,9 +142,20 @@ final class ClusterRulesTest {
     @Test
     void needsAllWitnessesThatRemainOfFiveReplicas() throws BadSettings {
         Rules five = ClusterRules.withReplicas(rules, "5");
-        assertEquals(3, inForce(five, rules).witnessesOf("default", 3));
-        assertEquals(3, inForce(rules, five).witnessesOf("default", 3));
-        assertEquals(3, inForce(five, rules).witnessesOf("default", 5));
+        assertEquals(3, inForce(five, rules).witnessesDuringPlan(Key.of("k"), 3));
+        assertEquals(3, inForce(rules, five).witnessesDuringPlan(Key.of("k"), 3));
+        assertEquals(3, inForce(five, rules).witnessesDuringPlan(Key.of("k"), 5));
+    }
+
+    @Test
+    void copiesOperationIdsFromAllOtherReplicasUnlessAQuorumIsOne() throws BadSettings {
+        Rules five = ClusterRules.withReplicas(rules, "5");
+        assertEquals(2, inForce(rules, five).operationSourcesAt(0, 3));
+        assertEquals(2, inForce(five, rules).operationSourcesAt(0, 3));
+        assertEquals(3, inForce(five, rules).operationSourcesAt(0, 4));
+        assertEquals(3, inForce(five, rules).operationSourcesAt(0, 5));
+        Rules weak = with("default", "write-quorum=1", "read-quorum=3");
+        assertEquals(3, inForce(weak, rules).operationSourcesAt(0, 3));
     }
 
     /// The partitions of `raft` namespaces are numbered in this order.

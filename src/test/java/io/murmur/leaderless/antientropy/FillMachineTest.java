@@ -1,6 +1,7 @@
 package io.murmur.leaderless.antientropy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
@@ -13,10 +14,10 @@ import io.murmur.leaderless.antientropy.message.KeyedObject;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.replica.OperationWindow;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.ElementRows;
-import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -47,9 +48,13 @@ class FillMachineTest {
     private static final NodeId A = new NodeId(0xA);
     private static final NodeId B = new NodeId(0xB);
     private static final NodeId C = new NodeId(0xC);
+    private static final OperationId OPERATION = new OperationId(7, 100);
     private static final KeyedObject ABSENT_KEY = new KeyedObject(0, Key.of("hash"), StoredObject.ABSENT);
 
     private final Map<Key, StoredObject> mergedRows = new TreeMap<>();
+    private final Map<NodeId, OperationWindow> windows = new TreeMap<>();
+    private Predicate<NodeId> losesRequests = _ -> false;
+    private Now now = new Now(0, 0);
 
     /// Three replicas become two. A write that B and C have acknowledged would be left on B alone.
     @Test
@@ -61,6 +66,40 @@ class FillMachineTest {
                 Map.of(0, 3L),
                 tickedInJointStage(Safeguards.without(Safeguard.FILL_FROM_ENOUGH))
                         .caughtUp());
+    }
+
+    /// Only A and C have seen an operation, and C leaves. B must know the id too, because A may lose its disk next.
+    @Test
+    void secondReplicaInheritsTheIdsBeforeTheirOtherHolderLeaves() {
+        windowOf(A).add(OPERATION);
+        windowOf(C).add(OPERATION);
+        FillMachine machine = machine(2, Safeguards.ALL);
+        losesRequests = B::equals;
+        run(machine, new FillMachine.Input.Ticked(0, false), inJointStage(_ -> true));
+        assertEquals(Map.of(), machine.caughtUp());
+
+        losesRequests = _ -> false;
+        now = new Now(now.nanosAfterMillis(1_000), 1_000);
+        run(machine, new FillMachine.Input.Ticked(0, false), inJointStage(_ -> true));
+        assertEquals(Map.of(0, 3L), machine.caughtUp());
+        assertTrue(windowOf(B).mayHaveForgotten(OPERATION));
+    }
+
+    @Test
+    void secondReplicaInheritsTheIdsWhoseOtherHolderIsLost() {
+        windowOf(A).add(OPERATION);
+        ClusterState cluster = inJointStage(node -> !node.equals(C));
+        FillMachine machine = machine(2, Safeguards.ALL);
+        run(
+                machine,
+                new FillMachine.Input.Ticked(0, false),
+                cluster.withPartitionMap(cluster.partitionMap(), Set.of(C)));
+        assertEquals(Map.of(0, 3L), machine.caughtUp());
+        assertTrue(windowOf(B).mayHaveForgotten(OPERATION));
+    }
+
+    private OperationWindow windowOf(NodeId node) {
+        return windows.computeIfAbsent(node, _ -> new OperationWindow(4));
     }
 
     /// With W = 1 the node needs both other replicas. It has caught up with C when B, which never replied, is
@@ -113,11 +152,15 @@ class FillMachineTest {
     /// @param page the objects that a peer sends
     private void run(FillMachine machine, FillMachine.Input input, ClusterState cluster, List<KeyedObject> page) {
         RecordedOutputs<ExchangeNotice> out = new RecordedOutputs<>();
-        machine.on(input, cluster, new Now(0, 0), out);
+        machine.on(input, cluster, now, out);
         for (Output<ExchangeNotice> output : out.drain()) {
             if (output instanceof Output.Send<ExchangeNotice>(var to, SyncRequest request, _)) {
-                run(machine, new FillMachine.Input.Answered(to, replyTo(request, page)), cluster, page);
-            } else if (output instanceof Output.Send<ExchangeNotice>(_, ReplicaRequest request, _)) {
+                run(machine, new FillMachine.Input.Answered(to, replyTo(to, request, page)), cluster, page);
+            } else if (output instanceof Output.Send<ExchangeNotice>(var to, ReplicaRequest request, _)
+                    && !losesRequests.test(to)) {
+                if (request instanceof ReplicaRequest.Inherit inherit) {
+                    windowOf(to).inherit(inherit.bounds());
+                }
                 if (request instanceof ReplicaRequest.MergeRows merge) {
                     mergedRows.putAll(merge.delta().rows());
                 }
@@ -127,13 +170,14 @@ class FillMachineTest {
         }
     }
 
-    private static SyncReply replyTo(SyncRequest request, List<KeyedObject> page) {
+    private SyncReply replyTo(NodeId node, SyncRequest request, List<KeyedObject> page) {
         long correlation = request.correlation();
         if (request instanceof SyncRequest.ShowClocks) {
             return new SyncReply.ClocksShown(correlation, List.of(new ReplicaClock(0, 3, 0, 0, new PartitionClock())));
         }
         return request instanceof SyncRequest.ShowOperations
-                ? new SyncReply.OperationsShown(correlation, List.of(OperationBounds.NONE))
+                ? new SyncReply.OperationsShown(
+                        correlation, List.of(windowOf(node).bounds()))
                 : new SyncReply.MissingSent(
                         correlation, page, List.of(new SyncReply.Looked(0, 0, new PartitionClock(), true, true)));
     }

@@ -15,6 +15,7 @@ import io.murmur.machine.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests which operations a refilled replica does not deny.
@@ -110,10 +111,13 @@ class InheritStepTest {
         assertEquals(Memory.FORGOTTEN, memoryOf("passive:k", BEHIND));
     }
 
-    @Test
-    void usesTheTimeIfTheOnlyOtherWitnessMayHaveLeft() {
-        refillDuringChange(4, 3);
-        assertEquals(Memory.FORGOTTEN, memoryOf("last:k", BEHIND));
+    /// A plan that runs back after an abort is a plan with the two numbers swapped.
+    @ParameterizedTest
+    @CsvSource({"3, 4", "4, 3", "3, 5", "5, 3"})
+    void doesNotUseTheTimeWhileTheNumberOfReplicasChanges(int before, int after) {
+        refillDuringChange(before, after);
+        assertEquals(Memory.NEVER, memoryOf("last:k", BEHIND));
+        assertEquals(Memory.FORGOTTEN, memoryOf("passive:k", BEHIND));
     }
 
     @Test
@@ -122,7 +126,7 @@ class InheritStepTest {
         lane.changesReplicas(4, 3);
         var request = new ReplicaRequest.Inherit(lane.routing(), OperationBounds.NONE, 3, false);
         lane.become(lane.decide(Refusal.BOOTSTRAPPING, request));
-        assertEquals(Memory.NEVER, memoryOf("last:k", BEHIND));
+        assertEquals(Memory.NEVER, memoryOf("passive:k", BEHIND));
     }
 
     /// Refills one of three replicas from the two others, while a plan changes N.

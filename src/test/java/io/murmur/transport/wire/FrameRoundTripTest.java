@@ -131,7 +131,6 @@ class FrameRoundTripTest {
                 ReplicaRequest.Evict.class,
                 SyncReply.Arriving.class,
                 ReplicaRequest.Joined.class,
-                ReplicaRequest.Inherit.class,
                 SyncRequest.ListDead.class,
                 SyncReply.DeadListed.class));
         assertTrue(all.size() >= 40, "found only " + all);

@@ -29,6 +29,7 @@ import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ListNames;
 import io.murmur.leaderless.value.ObjectDigest;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -203,6 +204,8 @@ final class GoldenSamples {
         var held = new PartitionClock();
         held.addRange(CONTEXT.actorAt(0), 3, 9);
         named.put("clock-held", new ReplicaReply.ClockHeld(CORRELATION, held));
+        named.put(
+                "inherit", new ReplicaRequest.Inherit(ROUTING, new OperationBounds(77, List.of(OPERATION)), 4, false));
         named.put("fallback-vote", new ReplicaRequest.FallbackVote(ROUTING, deleted, held));
         named.put("needs-time", new ReplicaReply.NeedsTime(CORRELATION));
         return named;

@@ -25,6 +25,7 @@ import io.murmur.leaderless.value.ElementTotals;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectDigest;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -80,6 +81,8 @@ final class RandomMessages {
                 () -> new ReplicaRequest.Merge(routing(), key(), object(), dots()),
                 this::change,
                 this::fillVoid,
+                () -> new ReplicaRequest.Inherit(
+                        routing(), new OperationBounds(random.nextLong(), List.of(operationId())), amount(), false),
                 () -> new ReplicaRequest.Read(routing(), key(), amount()),
                 () -> new ReplicaRequest.ReadAfter(routing(), key(), amount(), context()),
                 () -> new ReplicaReply.HeldBehind(number(), object()),

@@ -287,7 +287,8 @@ public sealed interface ReplicaRequest extends Message {
     /// Only the replica's own node sends this request. The reply also confirms that all earlier changes are synced.
     record Joined(Routing routing) implements Change {}
 
-    /// Tells a replica which operation ids another replica has seen. Only the replica's own node sends this request.
+    /// Tells a replica which operation ids another replica has seen. Another node sends this request only
+    /// before the partition drops a replica.
     ///
     /// @param sources the number of replicas whose ids this replica will have when it has finished catching up
     /// @param isRefill whether the replica has lost its data, and so its own ids. One that has only restarted has

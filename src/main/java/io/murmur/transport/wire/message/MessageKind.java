@@ -136,6 +136,7 @@ public enum MessageKind {
             SyncReply.OperationsShown.class,
             SyncBodies::writeOperationsShown,
             SyncBodies::readOperationsShown),
+    INHERIT(192, MEMBER, ReplicaRequest.Inherit.class, RequestBodies::writeInherit, RequestBodies::readInherit),
     SEND_PIECE(189, MEMBER, SyncRequest.SendPiece.class, PieceBodies::writeSendPiece, PieceBodies::readSendPiece),
     IN_PIECES(190, MEMBER, SyncReply.InPieces.class, PieceBodies::writeInPieces, PieceBodies::readInPieces),
     RUN_MERGES(95, MEMBER, RunRequest.Merges.class, RunBodies::writeMerges, RunBodies::readMerges),

@@ -8,6 +8,7 @@ import io.murmur.leaderless.replica.message.ReplicaRequest.BatchChange;
 import io.murmur.leaderless.replica.message.ReplicaRequest.Count;
 import io.murmur.leaderless.replica.message.ReplicaRequest.FallbackVote;
 import io.murmur.leaderless.replica.message.ReplicaRequest.FillVoid;
+import io.murmur.leaderless.replica.message.ReplicaRequest.Inherit;
 import io.murmur.leaderless.replica.message.ReplicaRequest.ListRows;
 import io.murmur.leaderless.replica.message.ReplicaRequest.Merge;
 import io.murmur.leaderless.replica.message.ReplicaRequest.MergeChange;
@@ -21,6 +22,7 @@ import io.murmur.leaderless.replica.message.ReplicaRequest.ReadClock;
 import io.murmur.leaderless.replica.message.ReplicaRequest.Recall;
 import io.murmur.leaderless.replica.message.ReplicaRequest.VoidVote;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.value.OperationBounds;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
@@ -74,6 +76,21 @@ final class RequestBodies {
             throw new MalformedBytes("the context of a change does not cover its earlier context: " + earlierContext);
         }
         return new MergeChange(routing, key, earlierContext, change, Fields.readDots(in));
+    }
+
+    /// A refill is local to a node, so the message has no field for it.
+    static void writeInherit(Inherit inherit, BytesWriter out) {
+        Fields.writeRouting(inherit.routing(), out);
+        inherit.bounds().writeTo(out);
+        out.varint(inherit.sources());
+    }
+
+    static Inherit readInherit(BytesReader in) {
+        return new Inherit(
+                Fields.readRouting(in),
+                OperationBounds.readFrom(in),
+                in.count(Integer.MAX_VALUE),
+                /* isRefill= */ false);
     }
 
     static void writeFillVoid(FillVoid fill, BytesWriter out) {
