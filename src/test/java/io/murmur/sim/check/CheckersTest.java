@@ -272,6 +272,37 @@ class CheckersTest {
     }
 
     @Test
+    void rejectsLesserValueOfOneWriterWithSameTimestamp() {
+        assertOnlyWinnerIsAccepted(
+                new Sibling(a(22), 500, id(2), Value.of("b")), new Sibling(a(4), 500, id(1), Value.of("a")));
+    }
+
+    @Test
+    void rejectsLesserValueWithSameTimestampAlthoughItsDotIsLater() {
+        assertOnlyWinnerIsAccepted(
+                new Sibling(a(4), 500, id(1), Value.of("b")), new Sibling(a(22), 500, id(2), Value.of("a")));
+    }
+
+    @Test
+    void rejectsDeleteThatHidesValueOfItsWriterWithSameTimestamp() {
+        assertOnlyWinnerIsAccepted(new Sibling(a(22), 500, id(2), Value.of("a")), new Sibling(a(4), 500, id(1), null));
+    }
+
+    private void assertOnlyWinnerIsAccepted(Sibling winner, Sibling loser) {
+        StoredObject losing = object(context(loser.dot()), loser);
+        create(1, object(context(winner.dot()), winner), winner.dot(), Attempt.FIRST);
+        create(2, losing, loser.dot(), Attempt.FIRST);
+        boolean isWinnerFirst = winner.dot().counter() < loser.dot().counter();
+        read(
+                3,
+                isWinnerFirst
+                        ? object(context(loser.dot()), winner, loser)
+                        : object(context(winner.dot()), loser, winner));
+        assertEquals(0, breaches(new LastWriterIsShown()));
+        assertEquals(1, breaches(new LastWriterIsShown(_ -> losing.visible(ConflictRule.LAST_WRITER, 0))));
+    }
+
+    @Test
     void rejectsValueOlderThanLastDelete() {
         StoredObject value = object(context(a(1)), sibling(a(1), 1));
         StoredObject delete = object(context(b(2)), new Sibling(b(2), 2, id(2), null));

@@ -13,6 +13,9 @@ import java.util.function.Function;
 /// Checks that with last-writer-wins a reader is shown at most one value. That value has the greatest timestamp among
 /// all writes that no known write has superseded. If that write was a delete, no value is shown.
 ///
+/// Among equal timestamps the greater writer wins, and then the greater value. A delete is less than any value. One
+/// writer can use a timestamp twice, if it loses an unsynced write in a crash while its wall clock is behind.
+///
 /// The shown value is compared with the object as it was created, not with copies that went through the network and
 /// the disks.
 public final class LastWriterIsShown implements Checker {
@@ -54,7 +57,8 @@ public final class LastWriterIsShown implements Checker {
                 .map(sibling -> created(history, read, sibling.dot()))
                 .filter(sibling -> !sibling.isExpiry() && sibling.part() == null)
                 .max(Comparator.comparingLong(Sibling::hybridTime)
-                        .thenComparing(sibling -> sibling.dot().actor()))
+                        .thenComparing(sibling -> sibling.dot().actor())
+                        .thenComparing(Sibling::value, Comparator.nullsFirst(Comparator.naturalOrder())))
                 .filter(last -> !last.isDelete())
                 .map(List::of)
                 .orElse(List.of());
