@@ -60,7 +60,7 @@ public final class LeaderlessModel implements ReplicationModel {
         this.cluster = cluster;
         this.dataPath = dataPath;
         this.replicas = replicas;
-        this.rebuild = Rebuild.of(() -> cluster.current().writeQuorumMin(), Safeguards.ALL);
+        this.rebuild = Rebuild.of(() -> cluster.current().refillQuorum(), Safeguards.ALL);
     }
 
     /// Starts the actors. The result completes when every lane has replayed its journal.
@@ -125,7 +125,7 @@ public final class LeaderlessModel implements ReplicationModel {
     @Override
     public int rebuildSourcesNeeded() {
         return Rebuild.sourcesNeeded(
-                cluster.get().partitionMap(), cluster.current().writeQuorumMin());
+                cluster.get().partitionMap(), cluster.current().refillQuorum());
     }
 
     /// Finds out what the replicas of this cluster have. A replica that does not reply may have keys.

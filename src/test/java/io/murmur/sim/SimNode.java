@@ -188,7 +188,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
                 steward == null ? List.of() : known().partitionMap().partitionsWithout(self.node());
         lanes.forEach(lane -> lane.start(clean, lostData, foreign));
         every(ReplicationLimits.DEFAULT.tickMillis(), () -> step(new CoordinatorInput.Ticked()));
-        bootstrap = Rebuild.of(() -> namespaces.writeQuorumMin(), cluster.safeguards());
+        bootstrap = Rebuild.of(() -> namespaces.refillQuorum(), cluster.safeguards());
         lostData &= !isRebuilt();
         SimExchange started = exchange;
         if (started != null) {

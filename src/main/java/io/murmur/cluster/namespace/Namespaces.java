@@ -184,7 +184,7 @@ public final class Namespaces implements NamespaceSource {
 
     /// Returns the smallest W with which a write may have been acknowledged, unless its client asked for a smaller
     /// one.
-    public int writeQuorumMin() {
+    private int writeQuorumMin() {
         // While a plan changes the quorums, the earlier ones are not known here, so assume the smallest.
         return isChanging()
                 ? 1
@@ -208,6 +208,16 @@ public final class Namespaces implements NamespaceSource {
         return Math.min(
                 writeQuorumMin(),
                 all.stream().mapToInt(Namespace::readQuorum).min().orElse(1));
+    }
+
+    /// Returns the smallest quorum that the sources of a refill must intersect. That is the smallest W or a lower
+    /// R, because an operation that was read may be known to only R replicas. R = 1 does not count, because the
+    /// refilled replica itself may have been that one.
+    public int refillQuorum() {
+        return all.stream()
+                .mapToInt(Namespace::readQuorum)
+                .filter(quorum -> quorum > 1)
+                .reduce(writeQuorumMin(), Math::min);
     }
 
     /// Returns from how many of a partition's replicas a node must copy the operation ids, to cover every operation

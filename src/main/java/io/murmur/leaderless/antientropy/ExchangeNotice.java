@@ -35,8 +35,11 @@ public sealed interface ExchangeNotice extends Message {
     }
 
     /// This node's replicas of these partitions no longer deny an operation that `peer` has seen.
-    record OperationsCopied(NodeId peer, List<Integer> partitions) implements ExchangeNotice {
+    ///
+    /// @param lost the nodes that were known to be lost when the copy began
+    record OperationsCopied(NodeId peer, List<Integer> partitions, List<NodeId> lost) implements ExchangeNotice {
         public OperationsCopied {
+            lost = List.copyOf(lost);
             partitions = List.copyOf(partitions);
         }
     }

@@ -5,6 +5,7 @@ import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.value.OperationBounds;
+import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import java.util.List;
@@ -83,7 +84,10 @@ final class OperationCopy implements ExchangePhase {
     public void advance(Now now, Outputs<ExchangeNotice> out) {
         if (!isDone && copied == partitions.size() && context.stores().isDone()) {
             isDone = true;
-            out.publish(new ExchangeNotice.OperationsCopied(context.peer(), partitions));
+            List<NodeId> lost = cluster.partitionMap().nodes().stream()
+                    .filter(cluster::isLost)
+                    .toList();
+            out.publish(new ExchangeNotice.OperationsCopied(context.peer(), partitions, lost));
         }
     }
 

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// least W - 1 of the N - 1 other replicas, and any N - W + 1 of those include one that has it. Once this node has
 /// caught up with that number of replicas in every partition, it holds all acknowledged writes. If the same number of
 /// replicas know that a key of this node was purged, the key is removed. The same replicas also show which
-/// operations may have been executed ([OperationCopy]).
+/// operations may have been executed ([OperationCopy]). An operation that was read may be known to only R replicas,
+/// so a lower R of at least 2 takes the place of W.
 ///
 /// If too many data directories were lost for that, an operator names the remaining nodes. Their combined data is
 /// then all that exists, and this node must hold all of it before it serves requests. A remaining node that is also
@@ -42,8 +43,10 @@ public final class Rebuild {
 
     /// For each partition, the peers whose operation ids this node has copied.
     private final Map<Integer, Set<NodeId>> operationSources = new TreeMap<>();
+    /// For each partition, the nodes that were known to be lost when this node last copied operation ids.
+    private final Map<Integer, Set<NodeId>> lostAtCopy = new TreeMap<>();
 
-    private final IntSupplier writeQuorumMin;
+    private final IntSupplier refillQuorum;
     /// The nodes that still had their data directories when all others were declared lost, or null if there was no
     /// such declaration.
     private final @Nullable Set<NodeId> survivors;
@@ -51,11 +54,11 @@ public final class Rebuild {
     private final Safeguards safeguards;
 
     private Rebuild(
-            IntSupplier writeQuorumMin,
+            IntSupplier refillQuorum,
             @Nullable Set<NodeId> survivors,
             Predicate<NodeId> isComplete,
             Safeguards safeguards) {
-        this.writeQuorumMin = writeQuorumMin;
+        this.refillQuorum = refillQuorum;
         this.survivors = survivors;
         this.isComplete = isComplete;
         this.safeguards = safeguards;
@@ -63,9 +66,9 @@ public final class Rebuild {
 
     /// Starts tracking an ordinary rebuild.
     ///
-    /// @param writeQuorumMin returns the lowest W with which a write may have been acknowledged
-    public static Rebuild of(IntSupplier writeQuorumMin, Safeguards safeguards) {
-        return new Rebuild(writeQuorumMin, null, _ -> true, safeguards);
+    /// @param refillQuorum returns the smallest quorum that the sources must intersect
+    public static Rebuild of(IntSupplier refillQuorum, Safeguards safeguards) {
+        return new Rebuild(refillQuorum, null, _ -> true, safeguards);
     }
 
     /// Starts tracking a rebuild after an operator has declared all data directories lost except some.
@@ -76,11 +79,11 @@ public final class Rebuild {
         return new Rebuild(() -> 1, survivors, isComplete, safeguards);
     }
 
-    /// Returns how many other replicas are needed so that together they hold every acknowledged write.
-    public static int sourcesNeeded(PartitionMap partitionMap, int writeQuorumMin) {
+    /// Returns how many other replicas are needed to intersect every quorum of the size `refillQuorum`.
+    public static int sourcesNeeded(PartitionMap partitionMap, int refillQuorum) {
         return Math.min(
                 partitionMap.replicationFactor() - 1,
-                Quorums.intersecting(partitionMap.replicationFactor(), writeQuorumMin));
+                Quorums.intersecting(partitionMap.replicationFactor(), refillQuorum));
     }
 
     /// Records the result of an exchange.
@@ -100,10 +103,14 @@ public final class Rebuild {
                     recordProgress(peer, partitions, oneIsEnough ? partitions : fullyCleaned);
                 }
             }
-            case ExchangeNotice.OperationsCopied(var peer, var partitions) ->
-                partitions.forEach(partition -> operationSources
-                        .computeIfAbsent(partition, _ -> new TreeSet<>())
-                        .add(peer));
+            case ExchangeNotice.OperationsCopied(var peer, var partitions, var lost) -> {
+                for (int partition : partitions) {
+                    operationSources
+                            .computeIfAbsent(partition, _ -> new TreeSet<>())
+                            .add(peer);
+                    lostAtCopy.put(partition, new TreeSet<>(lost));
+                }
+            }
             case ExchangeNotice.Fetched _,
                     ExchangeNotice.Ended _,
                     ExchangeNotice.GivenUp _,
@@ -120,7 +127,7 @@ public final class Rebuild {
     /// Returns how many other replicas must know that a key was purged before this node removes it.
     public int sourcesNeeded(ClusterState cluster) {
         return survivors == null && safeguards.has(Safeguard.BOOTSTRAP_FROM_ENOUGH)
-                ? sourcesNeeded(cluster.partitionMap(), writeQuorumMin.getAsInt())
+                ? sourcesNeeded(cluster.partitionMap(), refillQuorum.getAsInt())
                 : 1;
     }
 
@@ -131,9 +138,19 @@ public final class Rebuild {
         int needed = requiredSourceCount(sources, cluster);
         sources.retainAll(caughtUp.getOrDefault(partition, Collections.emptySet()));
         if (safeguards.has(Safeguard.COPY_OPERATIONS)) {
+            // A replica estimates the ids during a copy, and only if it then knows that its sources are too few.
+            if (needed > 0 && needed < sourcesNeeded(cluster) && hasLostReplicaSinceCopy(partition, cluster)) {
+                return true;
+            }
             sources.retainAll(operationSources.getOrDefault(partition, Collections.emptySet()));
         }
         return sources.size() < needed || (needed > 0 && !cleaned.contains(partition));
+    }
+
+    private boolean hasLostReplicaSinceCopy(int partition, ClusterState cluster) {
+        Set<NodeId> known = lostAtCopy.getOrDefault(partition, Collections.emptySet());
+        return cluster.replicasOf(partition).nodes().stream()
+                .anyMatch(node -> cluster.isLost(node) && !known.contains(node));
     }
 
     private List<NodeId> sourcesOf(int partition, ClusterState cluster) {

@@ -6,6 +6,8 @@ import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NamespacesTest {
 
@@ -24,6 +26,14 @@ class NamespacesTest {
             assertEquals(fallback, namespaces.of(in(database, "cache")));
             assertEquals(fallback, namespaces.of(in(database, "caches:1")));
         }
+    }
+
+    /// The default namespace has W = R = 3.
+    @ParameterizedTest
+    @CsvSource({"3, 3, 3", "3, 2, 2", "2, 3, 2", "4, 4, 3", "3, 1, 3", "1, 2, 1"})
+    void refillQuorumIsTheSmallestQuorumExceptForReadsOfOneReplica(int writeQuorum, int readQuorum, int expected) {
+        Namespace other = TestNamespace.active("other", writeQuorum, readQuorum);
+        assertEquals(expected, new Namespaces(TestNamespace.active("default", 3, 3), List.of(other)).refillQuorum());
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.murmur.leaderless.antientropy;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
@@ -20,6 +22,8 @@ class RebuildTest {
     private static final NodeId SELF = new NodeId(1);
     private static final NodeId B = new NodeId(2);
     private static final NodeId C = new NodeId(3);
+    private static final NodeId D = new NodeId(4);
+    private static final PartitionMap FOUR = Planner.firstMap(List.of(SELF, B, C, D), new Partitions(2), 4);
     private static final PartitionMap THREE = Planner.firstMap(List.of(SELF, B, C), new Partitions(2), 3);
 
     private static final ClusterState CLUSTER = ClusterState.of(SELF, THREE);
@@ -33,8 +37,20 @@ class RebuildTest {
         return new ExchangeNotice.PurgedRemoved(peer, List.of(partitions), isEnough ? List.of(partitions) : List.of());
     }
 
+    private static ExchangeNotice.OperationsCopied copied(NodeId peer, NodeId... lost) {
+        return new ExchangeNotice.OperationsCopied(peer, List.of(0, 1), List.of(lost));
+    }
+
+    /// Returns a rebuild with W = 3 that has fetched everything from B and C.
+    private static Rebuild afterTwoSources(int readQuorum) {
+        var namespaces = new Namespaces(TestNamespace.active("default", 3, readQuorum), List.of());
+        Rebuild rebuild = withOperations(Rebuild.of(namespaces::refillQuorum, Safeguards.ALL));
+        List.of(B, C).forEach(peer -> rebuild.recordProgress(agreed(peer, 0, 1)));
+        return rebuild;
+    }
+
     private static Rebuild withOperations(Rebuild rebuild) {
-        List.of(B, C).forEach(peer -> rebuild.recordProgress(new ExchangeNotice.OperationsCopied(peer, List.of(0, 1))));
+        List.of(B, C).forEach(peer -> rebuild.recordProgress(copied(peer)));
         return rebuild;
     }
 
@@ -43,10 +59,38 @@ class RebuildTest {
         Rebuild rebuild = Rebuild.of(() -> 2, Safeguards.ALL);
         rebuild.recordProgress(agreed(B, 0, 1));
         rebuild.recordProgress(agreed(C, 0, 1));
-        rebuild.recordProgress(new ExchangeNotice.OperationsCopied(B, List.of(0, 1)));
+        rebuild.recordProgress(copied(B));
         assertFalse(rebuild.isDone(CLUSTER));
-        rebuild.recordProgress(new ExchangeNotice.OperationsCopied(C, List.of(0, 1)));
+        rebuild.recordProgress(copied(C));
         assertTrue(rebuild.isDone(CLUSTER));
+    }
+
+    /// An operation that was read with R = 2 may have been known only to this node and D.
+    @Test
+    void needsMoreSourcesIfReadsNeedFewerReplicasThanWrites() {
+        ClusterState cluster = ClusterState.of(SELF, FOUR);
+        assertTrue(afterTwoSources(3).isDone(cluster));
+        Rebuild rebuild = afterTwoSources(2);
+        assertFalse(rebuild.isDone(cluster));
+        rebuild.recordProgress(copied(D));
+        rebuild.recordProgress(agreed(D, 0, 1));
+        assertTrue(rebuild.isDone(cluster));
+    }
+
+    /// The earlier copies counted on D. Only a copy after its loss makes the replica estimate the missing ids.
+    @Test
+    void endsAfterAnotherCopyIfANeededSourceIsDeclaredLost() {
+        ClusterState cluster = ClusterState.of(SELF, FOUR).withPartitionMap(FOUR, Set.of(D));
+        assertTrue(afterTwoSources(3).isDone(cluster));
+        Rebuild rebuild = afterTwoSources(2);
+        assertFalse(rebuild.isDone(cluster));
+        rebuild.recordProgress(copied(B, D));
+        assertTrue(rebuild.isDone(cluster));
+    }
+
+    @Test
+    void doesNotWaitIfAllSourcesAreDeclaredLost() {
+        assertTrue(afterTwoSources(2).isDone(ClusterState.of(SELF, FOUR).withPartitionMap(FOUR, Set.of(B, C, D))));
     }
 
     @Test
