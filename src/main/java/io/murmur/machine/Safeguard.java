@@ -220,6 +220,8 @@ public enum Safeguard {
     /// Events are declared void only when their writer has no row with them left, and no fallback node holds rows
     /// for the replicas. Protects: quorum reads.
     VOID_NEEDS_NO_COPIES,
+    /// Events are declared void only when every replica has all later events of their writer. Protects: sessions.
+    VOID_NEEDS_LATER_EVENTS,
     /// A cluster is formed only when every configured node has durably voted for it. Protects: identity.
     FORMATION_NEEDS_ALL,
     /// A data directory does not help to form a second cluster after it has voted, or after it has seen a cluster

@@ -214,6 +214,7 @@ class ActiveReplicationSimulationTest {
                     LIST_SEGMENTS_FIRST,
                     VOID_NEEDS_ALL,
                     VOID_NEEDS_NO_COPIES,
+                    VOID_NEEDS_LATER_EVENTS,
                     RECOVER_FROM_ALL,
                     REFUSE_DECLARED_LOST,
                     ASK_BOTH_LISTS,

@@ -258,6 +258,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
 
     /// Starts a vote on declaring missing events void, if their writer seems to have ended. The writer's node also
     /// votes, unless it is lost, because only that node knows for certain that the writer has ended.
+    ///
+    /// The ranges take turns, beginning with the last, because a replica agrees only if it lacks no later event.
     private void startVoidVote(int partition, ActorId actor, IntervalSet counters, Now now, Outputs<PurgeNotice> out) {
         SequencedSet<NodeId> voterSet = new LinkedHashSet<>(replicasOf(partition, Safeguard.VOID_ASKS_LINKED));
         if (namespaces.current().hasSloppyNamespace()) {
@@ -275,8 +277,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         if (isVoteRunning || !canVote || !hasWriterEnded(actor) || !partitions.containsKey(partition)) {
             return;
         }
-        for (int i = 0; i < counters.intervalCount() && lostRanges.size() < LOST_RANGES_MAX; i++) {
-            var events = new PurgeSubject.LostEvents(partition, actor, counters.from(i), counters.to(i));
+        if (!counters.isEmpty() && lostRanges.size() < LOST_RANGES_MAX) {
+            var events = PurgeSubject.LostEvents.lastOf(partition, actor, counters);
             lostRanges.add(events);
             startRound(events, voters, Safeguard.VOID_NEEDS_ALL, now, out);
         }
@@ -330,6 +332,9 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
                 // The range reaches the last possible counter, so the writer can never have another event.
                 if (round.isPurged() && events.to() == PartitionClock.LAST_COUNTER) {
                     out.publish(new PurgeNotice.Retired(events.partition(), events.actor()));
+                }
+                if (round.isPurged()) {
+                    startVoidVote(events.partition(), events.actor(), events.earlier(), now, out);
                 }
             }
         }

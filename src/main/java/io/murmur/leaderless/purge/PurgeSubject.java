@@ -5,6 +5,7 @@ import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.IntervalSet;
 import java.util.List;
 
 /// The action on which a [PurgeRound] votes, and which all replicas of the partition then execute.
@@ -66,7 +67,17 @@ sealed interface PurgeSubject {
     }
 
     /// Declares events void, because their writer creates no more events and no node has them.
-    record LostEvents(int partition, ActorId actor, long from, long to) implements PurgeSubject {
+    ///
+    /// @param earlier the writer's missing counters below `from`, which are voted on next
+    record LostEvents(int partition, ActorId actor, long from, long to, IntervalSet earlier) implements PurgeSubject {
+
+        /// Returns the last range of `missing`, which must not be empty.
+        static LostEvents lastOf(int partition, ActorId actor, IntervalSet missing) {
+            long from = missing.from(missing.intervalCount() - 1);
+            long to = missing.max();
+            return new LostEvents(partition, actor, from, to, missing.minus(IntervalSet.EMPTY.with(from, to)));
+        }
+
         @Override
         public List<DeletedKey> keys() {
             return List.of();

@@ -194,15 +194,21 @@ final class PurgeStep {
     /// to another incarnation. Its clock does not cover the events of the earlier incarnation, but an old copy of
     /// its data directory may still contain them. A node that is not a replica has none of these events if it holds
     /// no rows for the replicas.
+    ///
+    /// A replica also needs all later events of the writer, applied or void. One of them may have superseded an
+    /// event in the range, and may have survived on another replica. Without it, this replica's clock would cover
+    /// the superseded event while its object is older. A session that has seen the event would read that object.
     void voteVoid(ReplicaDraft replica, Loaded loaded, ReplicaRequest.VoidVote request, boolean isReplica) {
         boolean hasWriterEnded = !request.actor().hasSameIncarnationAs(replica.self())
                 || !safeguards.has(Safeguard.VOID_NEEDS_ENDED_WRITER);
         boolean holdsNoCopy =
                 (loaded.damage() == null && (isReplica || replica.state().tree().root() == 0))
                         || !safeguards.has(Safeguard.VOID_NEEDS_NO_COPIES);
-        boolean hasNoEvents =
-                PurgeRule.hasNoEventsInRange(draft.clockOf(replica), request.actor(), request.from(), request.to());
-        boolean agrees = hasWriterEnded && holdsNoCopy && (!isReplica || hasNoEvents);
+        PartitionClock clock = draft.clockOf(replica);
+        boolean hasNoEvents = PurgeRule.hasNoEventsInRange(clock, request.actor(), request.from(), request.to());
+        boolean hasLaterEvents = clock.missingOf(request.actor()).max() <= request.to()
+                || !safeguards.has(Safeguard.VOID_NEEDS_LATER_EVENTS);
+        boolean agrees = hasWriterEnded && holdsNoCopy && (!isReplica || (hasNoEvents && hasLaterEvents));
         int partition = request.routing().partition();
         draft.replyAfterDurable(
                 loaded.from(),

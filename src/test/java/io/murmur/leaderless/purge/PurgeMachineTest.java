@@ -422,22 +422,23 @@ class PurgeMachineTest {
     @Test
     void voidsEventsOfEndedWriterThatNoReplicaHas() {
         misses(new ActorId(C, 1));
-        assertEquals(6, sent(ReplicaRequest.VoidVote.class).size());
+        assertEquals(3, sent(ReplicaRequest.VoidVote.class).size());
         misses(new ActorId(C, 1));
-        assertEquals(6, sent(ReplicaRequest.VoidVote.class).size(), "it is being asked");
+        assertEquals(3, sent(ReplicaRequest.VoidVote.class).size(), "it is being asked");
         votesForVoids(A);
         votesForVoids(B);
         assertEquals(List.of(), sent(ReplicaRequest.FillVoid.class));
         votesForVoids(C);
         List<ReplicaRequest.FillVoid> orders = sent(ReplicaRequest.FillVoid.class);
-        assertEquals(6, orders.size());
-        assertEquals(4, orders.getFirst().to());
+        assertEquals(3, orders.size());
         assertEquals(9, orders.getLast().from());
         for (NodeId replica : List.of(A, B, C)) {
             orders.forEach(order -> step(new PurgeInput.Replied(
                     replica, new ReplicaReply.Stored(order.routing().correlation()))));
         }
         assertEquals(List.of(new PurgeNotice.Retired(0, new ActorId(C, 1))), notices());
+        ReplicaRequest.VoidVote next = sent(ReplicaRequest.VoidVote.class).getLast();
+        assertEquals(List.of(3L, 4L), List.of(next.from(), next.to()), "the earlier range follows at once");
     }
 
     /// Links a cluster whose only node is D.
@@ -474,7 +475,7 @@ class PurgeMachineTest {
         List.of(A, B, C).forEach(this::votesForVoids);
         assertEquals(isGuarded, sent(ReplicaRequest.FillVoid.class).isEmpty());
         votesForVoids(D);
-        assertEquals(8, sent(ReplicaRequest.FillVoid.class).size(), "two ranges for four replicas");
+        assertEquals(4, sent(ReplicaRequest.FillVoid.class).size(), "one range for four replicas");
     }
 
     @Test
@@ -483,7 +484,7 @@ class PurgeMachineTest {
         misses(new ActorId(C, 1));
         votesForVoids(A);
         votesForVoids(B);
-        assertEquals(6, sent(ReplicaRequest.FillVoid.class).size());
+        assertEquals(3, sent(ReplicaRequest.FillVoid.class).size());
     }
 
     @Test
@@ -501,11 +502,11 @@ class PurgeMachineTest {
         machine = new PurgeMachine(
                 cluster(), namespaces(true), () -> false, PurgeSettings.DEFAULT, new DialogueTable(7).openPermanent());
         misses(new ActorId(D, 1));
-        assertEquals(8, sent(ReplicaRequest.VoidVote.class).size());
+        assertEquals(4, sent(ReplicaRequest.VoidVote.class).size());
         List.of(A, B, C).forEach(this::votesForVoids);
         assertEquals(List.of(), sent(ReplicaRequest.FillVoid.class));
         votesForVoids(D);
-        assertEquals(6, sent(ReplicaRequest.FillVoid.class).size(), "replicas only are told");
+        assertEquals(3, sent(ReplicaRequest.FillVoid.class).size(), "replicas only are told");
     }
 
     /// The clock is checked even if no deleted key is waiting.
@@ -520,8 +521,7 @@ class PurgeMachineTest {
         step(new PurgeInput.Listed(
                 new SyncReply.ClocksShown(asked.correlation(), List.of(new ReplicaClock(0, 1, 0, 0, clock)))));
         List<ReplicaRequest.VoidVote> votes = sent(ReplicaRequest.VoidVote.class);
-        assertEquals(6, votes.size());
-        assertEquals(1, votes.getFirst().to());
+        assertEquals(3, votes.size());
         assertEquals(3, votes.getLast().from());
     }
 
@@ -531,7 +531,7 @@ class PurgeMachineTest {
         assertEquals(List.of(), sent(ReplicaRequest.VoidVote.class));
         machine = machine(Safeguards.without(Safeguard.VOID_NEEDS_ENDED_WRITER));
         misses(new ActorId(C, 2));
-        assertEquals(6, sent(ReplicaRequest.VoidVote.class).size());
+        assertEquals(3, sent(ReplicaRequest.VoidVote.class).size());
     }
 
     @Test

@@ -71,6 +71,22 @@ class LaneLossTest {
         assertTrue(votes(lane, peer.self(), 2, LAST));
     }
 
+    /// The third event has superseded the second, and has reached another replica by read repair. So no clock covers
+    /// the second event, but this replica must not count it before it has the third.
+    @Test
+    void doesNotVoteToVoidAnEventWhileItLacksALaterOne() {
+        lane.handle(lane.merge("k", peer.write("k", "first", null), dotOfPeer(1)));
+        peer.write("k", "second", null);
+        StoredObject third = peer.write("k", "third", null);
+        assertTrue(votes(lane, peer.self(), 4, LAST));
+        voidFrom(4);
+        assertFalse(votes(lane, peer.self(), 2, 2));
+        lane.handle(lane.merge("k", third, dotOfPeer(3)));
+        assertTrue(votes(lane, peer.self(), 2, 2));
+        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.VOID_NEEDS_LATER_EVENTS));
+        assertTrue(votes(withoutSafeguard, peer.self(), 2, 2));
+    }
+
     /// The restored data directory may still have a row with the event, although the clock does not cover it.
     @Test
     void doesNotVoteToVoidAnEventThatARowHolds() {
