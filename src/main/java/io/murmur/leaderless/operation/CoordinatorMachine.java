@@ -328,7 +328,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             beginTraceStep(ticket);
             ticket.fail(Failure.OVERLOADED, out);
         });
-        cleanups.sweep(request -> tick(request, now));
+        cleanups.sweep(request -> tickInternal(request, now));
         startCleanups(now);
         out.setTrace(null);
         continueConversions(now);
@@ -380,6 +380,18 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         var write = new ExecuteMachine(task, target, quorums);
         start(cleanups, target, write, now);
         return write;
+    }
+
+    /// Ends an internal write whose epoch is over, as its deadline would, because the replicas refuse its requests. It
+    /// does not continue in the new epoch, since its quorums were selected for the old one.
+    private void tickInternal(RequestMachine write, Now now) {
+        Ticket ticket = Objects.requireNonNull(write.ticket());
+        if (!write.isDone() && write.maySwitchEpoch() && targets.isOutdated(ticket.target())) {
+            beginTraceStep(ticket);
+            write.end(now, out);
+        } else {
+            tick(write, now);
+        }
     }
 
     private void tick(RequestMachine request, Now now) {

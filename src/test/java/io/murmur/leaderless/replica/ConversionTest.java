@@ -383,6 +383,26 @@ class ConversionTest {
         }
     }
 
+    /// The replicas refuse the rest of the step, so waiting for its deadline would only delay the conversion.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void stepIsRetriedSoonAfterItsEpochHasEnded(boolean isExecuted) {
+        var nodes = new ThreeNodes("k", true, Safeguards.ALL, new ConversionSettings(1, 10));
+        nodes.useFeatures(BEFORE_ROWS);
+        nodes.run("b HSET k x 1 y 2 z 3; wait 100; wait 100; heal");
+        nodes.useFeatures(CommonFeatures.ALL);
+        nodes.run("a HINCRBY k x 10");
+        nodes.advance(10);
+        nodes.stall(100);
+        nodes.deliverUntil(message -> !isExecuted || message instanceof ReplicaReply.Executed);
+        assertFalse(nodes.underWay().isEmpty());
+
+        nodes.run("epoch; " + "wait 10; ".repeat(20));
+
+        assertEquals(0, nodes.objectAt("c").valueBytes());
+        assertEquals("{x=11 y=2 z=3}", nodes.shown());
+    }
+
     @ParameterizedTest
     @CsvSource({"k, 3, false", "k, 100, true", "passive:k, 100, true"})
     void onlyFrequentReadsStartConversion(String key, int reads, boolean isConverted) {

@@ -156,22 +156,22 @@ public final class RowLane implements RowStore {
 
     /// Deletes what an earlier read has seen, as `RENAME` does.
     void delete(Key key, CausalPast past) {
-        handle(new ReplicaRequest.CreateEvent(ROUTING, key, new Mutation.Delete(), past, nextId(), Attempt.FIRST));
+        handle(new ReplicaRequest.CreateEvent(routing(), key, new Mutation.Delete(), past, nextId(), Attempt.FIRST));
     }
 
     /// Purges an object if this replica votes for that.
     void purge(Key key) {
         long digest = ObjectDigest.contentOf(object(0, key));
-        if (handle(new ReplicaRequest.PurgeVote(ROUTING, key, digest)) instanceof ReplicaReply.PurgeVoted vote
+        if (handle(new ReplicaRequest.PurgeVote(routing(), key, digest)) instanceof ReplicaReply.PurgeVoted vote
                 && vote.agrees()) {
-            handle(new ReplicaRequest.Purge(ROUTING, key, digest));
+            handle(new ReplicaRequest.Purge(routing(), key, digest));
         }
         maintain();
     }
 
     /// Asks the [#FALLBACK] node to drop an object, as after a handoff.
     void release(Key key) {
-        var release = new ReplicaRequest.Release(ROUTING, key, ObjectDigest.contentOf(object(0, key)));
+        var release = new ReplicaRequest.Release(routing(), key, ObjectDigest.contentOf(object(0, key)));
         assertInstanceOf(ReplicaReply.Stored.class, handle(release));
     }
 
@@ -179,6 +179,10 @@ public final class RowLane implements RowStore {
     void becomeReplica() {
         NodeId self = cluster.self();
         cluster = TestCluster.of(self, TestCluster.map(1, List.of(new NodeId(1), new NodeId(2), self)), _ -> true);
+    }
+
+    private Routing routing() {
+        return new Routing(ROUTING.correlation(), ROUTING.partition(), cluster.epochOf(ROUTING.partition()));
     }
 
     void setCluster(ClusterState next) {
@@ -201,7 +205,7 @@ public final class RowLane implements RowStore {
     void restoreFrom(RowLane other, Key row) {
         assertInstanceOf(
                 ReplicaReply.Stored.class,
-                handle(new ReplicaRequest.Restore(ROUTING, row, other.object(0, row), false)));
+                handle(new ReplicaRequest.Restore(routing(), row, other.object(0, row), false)));
     }
 
     private OperationId nextId() {
@@ -209,7 +213,7 @@ public final class RowLane implements RowStore {
     }
 
     private ReplicaReply.Executed execute(List<Key> keys, Value program, OperationId operation) {
-        var request = new ReplicaRequest.Execute(ROUTING, keys, program, operation, false, null, false, true);
+        var request = new ReplicaRequest.Execute(routing(), keys, program, operation, false, null, false, true);
         ReplicaReply reply = handle(request);
         for (int step = 0; step < 10_000 && reply instanceof ReplicaReply.Postponed; step++) {
             reply = handle(request);
@@ -229,19 +233,19 @@ public final class RowLane implements RowStore {
 
     @Nullable
     ReplicaReply merge(Key key, RowDelta delta) {
-        return handle(new ReplicaRequest.MergeRows(ROUTING, key, 0, delta, ReplicaRequest.Merge.UNASKED));
+        return handle(new ReplicaRequest.MergeRows(routing(), key, 0, delta, ReplicaRequest.Merge.UNASKED));
     }
 
     /// Merges one object of another replica alone, as read repair or a handoff does.
     @Nullable
     ReplicaReply mergeFrom(RowLane other, Key key) {
-        return handle(new ReplicaRequest.Merge(ROUTING, key, other.object(0, key), List.of()));
+        return handle(new ReplicaRequest.Merge(routing(), key, other.object(0, key), List.of()));
     }
 
     /// Merges an object that this node has asked for. It may contain events that the node has dropped.
     void fetchFrom(RowLane other, Key key) {
         long purgeEpoch = Objects.requireNonNull(state.replica(0)).purgeEpoch();
-        handle(new ReplicaRequest.Merge(ROUTING, key, other.object(0, key), List.of(), purgeEpoch));
+        handle(new ReplicaRequest.Merge(routing(), key, other.object(0, key), List.of(), purgeEpoch));
     }
 
     RowVersion version(Key key) {
@@ -251,7 +255,7 @@ public final class RowLane implements RowStore {
     private ReplicaReply.RowsHeld read(Key key, @Nullable RowVersion known) {
         return assertInstanceOf(
                 ReplicaReply.RowsHeld.class,
-                handle(new ReplicaRequest.ReadRows(ROUTING, key, 0, VersionVector.EMPTY, known)));
+                handle(new ReplicaRequest.ReadRows(routing(), key, 0, VersionVector.EMPTY, known)));
     }
 
     /// Fetches what this replica lacks, and returns the pages.
@@ -294,7 +298,7 @@ public final class RowLane implements RowStore {
             if (pending.isEmpty()) {
                 return;
             }
-            handle(new ReplicaRequest.MaintainRows(ROUTING, pending.next(1).getFirst()));
+            handle(new ReplicaRequest.MaintainRows(routing(), pending.next(1).getFirst()));
         }
         throw new AssertionError("the background work does not end");
     }

@@ -59,6 +59,7 @@ import org.jspecify.annotations.Nullable;
 /// | `exchange` | The replicas that are not cut off exchange what they have. |
 /// | `join` | No more messages are lost. |
 /// | `heal` | The same, and all replicas exchange what they have. |
+/// | `epoch` | The partition enters its next epoch, with the same replicas. |
 /// | `wait 100` | This many milliseconds pass. Every other step takes one. |
 public final class ThreeNodes {
     private static final List<NodeId> IDS = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
@@ -76,6 +77,7 @@ public final class ThreeNodes {
     private final List<ReplicaRequest> requestsToB = new ArrayList<>();
     private @Nullable NodeId cutOff;
     private long millis;
+    private long epoch = 1;
     private boolean usesRuns;
 
     /// @param key the key for which `k` stands in commands
@@ -103,7 +105,7 @@ public final class ThreeNodes {
 
     /// A node that is cut off has not noticed that yet, but the others have.
     private ClusterState clusterAt(NodeId id) {
-        return TestCluster.of(id, TestCluster.map(1, IDS), other -> other.equals(id) || !other.equals(cutOff))
+        return TestCluster.of(id, TestCluster.map(epoch, IDS), other -> other.equals(id) || !other.equals(cutOff))
                 .withContactOrder(List.of(List.of(id)));
     }
 
@@ -140,6 +142,7 @@ public final class ThreeNodes {
                 case "join" -> cutOff = null;
                 case "exchange" -> exchange();
                 case "heal" -> heal();
+                case "epoch" -> beginEpoch();
                 case "wait" -> pass(Long.parseLong(words[1]));
                 default -> submit(step.strip());
             }
@@ -294,6 +297,11 @@ public final class ThreeNodes {
         requestsToB.clear();
         run(history);
         return requestsToB.size();
+    }
+
+    private void beginEpoch() {
+        epoch++;
+        IDS.forEach(id -> node(id).lane.setCluster(clusterAt(id)));
     }
 
     private void heal() {
