@@ -47,6 +47,18 @@ public final class ByteSlice {
         return new BytesReader(array, offset, length);
     }
 
+    /// Returns the big-endian number in the two bytes at `position`.
+    public int u16At(int position) {
+        int at = offset + Objects.checkFromIndexSize(position, Short.BYTES, length);
+        return (array[at] & 0xFF) << Byte.SIZE | (array[at + 1] & 0xFF);
+    }
+
+    /// Returns the big-endian number in the eight bytes at `position`.
+    public long i64At(int position) {
+        return Long.reverseBytes(
+                XxHash64.longAt(array, offset + Objects.checkFromIndexSize(position, Long.BYTES, length)));
+    }
+
     public void copyTo(byte[] target, int targetOffset) {
         System.arraycopy(array, offset, target, targetOffset, length);
     }

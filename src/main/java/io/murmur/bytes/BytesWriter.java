@@ -101,6 +101,11 @@ public final class BytesWriter {
         return bytes.length < SHARED_BYTES_MIN ? raw(bytes) : share(ByteSlice.ofOwned(bytes));
     }
 
+    /// Like [#raw], but does not copy the array. The caller must not change it afterwards.
+    public BytesWriter rawShared(byte[] bytes) {
+        return share(ByteSlice.ofOwned(bytes));
+    }
+
     /// Returns the number of bytes that [#shared] copies into the buffer for an array of `length` bytes.
     public static int copiedLengthOf(int length) {
         return length < SHARED_BYTES_MIN ? length : 0;
@@ -123,6 +128,12 @@ public final class BytesWriter {
             from = part.at();
         }
         return raw(other.buffer, from, other.size - from);
+    }
+
+    /// Like [#append], but does not copy the buffer of `other`, which must not be changed afterwards.
+    public BytesWriter appendShared(BytesWriter other) {
+        other.slices(other.buffer).forEach(this::share);
+        return this;
     }
 
     /// Overwrites four bytes at `position`, for lengths and checksums that are known only later.

@@ -40,7 +40,7 @@ public final class JournalStore {
     /// A set of events that is written atomically, together with the rows that the events change.
     public final class Append {
         private final String persistenceId;
-        private final WriteOperations operations = new WriteOperations(1024);
+        private final WriteOperations operations = new WriteOperations(128);
         /// The positions in `operations` at which the committer fills in chain numbers.
         private final ChainOffsets chainOffsets = new ChainOffsets();
         private final RowWriter rows = new RowWriter(operations);

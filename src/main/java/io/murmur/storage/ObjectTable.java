@@ -10,6 +10,7 @@ import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Database.ReadMode;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
+import io.murmur.storage.tables.RowHashes;
 import io.murmur.storage.tables.WriteBackCache;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -116,6 +117,11 @@ public final class ObjectTable {
     /// Returns the encoded object of a key if it is small and in memory, and otherwise null.
     public byte @Nullable [] cachedObject(int partition, Key key) throws StorageFailure {
         return tables.cachedObject(Keys.object(partition, key));
+    }
+
+    /// Makes the next reads of these objects faster, if they are in memory.
+    public void prefetch(RowHashes rows) {
+        tables.prefetch(rows);
     }
 
     /// Removes an object from the cache. Called when its stored row is damaged.

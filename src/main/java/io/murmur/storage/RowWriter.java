@@ -21,8 +21,9 @@ public final class RowWriter {
         return new RowWriter(new WriteOperations(capacity));
     }
 
+    /// Adds the rows of a writer that gets no further rows.
     public void append(RowWriter other) {
-        operations.append(other.operations);
+        operations.appendShared(other.operations);
     }
 
     /// Writes the object of a key and its index row.

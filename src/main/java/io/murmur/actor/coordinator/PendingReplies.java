@@ -5,7 +5,6 @@ import io.murmur.actor.Outbox;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.machine.InvariantViolation;
-import io.murmur.machine.LookupTable;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Outputs;
@@ -13,16 +12,21 @@ import io.murmur.machine.trace.LatencyBreakdown;
 import io.murmur.machine.trace.OperationTrace;
 import io.murmur.machine.trace.TimeKind;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Executes the outputs of a coordinator's state machine. It sends the machine's messages, and passes each outcome to
 /// the client that waits for it. Each coordinator has its own instance.
 final class PendingReplies implements Outputs<Outcome> {
 
-    private record WaitingClient(OutcomeReceiver receiver, OperationTrace trace) {}
+    private record WaitingClient(long ticket, OutcomeReceiver receiver, OperationTrace trace) {}
 
     private final Outbox outbox;
     private final NodeClock clock;
-    private final LookupTable<Long, WaitingClient> clientsByTicket = new LookupTable<>();
+
+    /// The clients at the index that the low bits of their ticket give. At most half of the places are in use.
+    private @Nullable WaitingClient[] clients = new WaitingClient[64];
+
+    private int clientCount;
     private long lastTicket;
 
     PendingReplies(Outbox outbox, NodeClock clock) {
@@ -33,9 +37,29 @@ final class PendingReplies implements Outputs<Outcome> {
     /// Registers a waiting client, and returns its *ticket*: the number with which the state machine reports the
     /// outcome.
     long register(OutcomeReceiver receiver, OperationTrace trace) {
-        lastTicket++;
-        clientsByTicket.put(lastTicket, new WaitingClient(receiver, trace));
+        if (2 * ++clientCount > clients.length) {
+            grow();
+        }
+        // A ticket is skipped if an older one still has its place.
+        do {
+            lastTicket++;
+        } while (clients[indexOf(lastTicket)] != null);
+        clients[indexOf(lastTicket)] = new WaitingClient(lastTicket, receiver, trace);
         return lastTicket;
+    }
+
+    private int indexOf(long ticket) {
+        return (int) ticket & (clients.length - 1);
+    }
+
+    private void grow() {
+        @Nullable WaitingClient[] old = clients;
+        clients = new WaitingClient[2 * old.length];
+        for (WaitingClient client : old) {
+            if (client != null) {
+                clients[indexOf(client.ticket())] = client;
+            }
+        }
     }
 
     void flush() {
@@ -62,10 +86,12 @@ final class PendingReplies implements Outputs<Outcome> {
 
     @Override
     public void answer(long ticket, Outcome outcome) {
-        WaitingClient client = clientsByTicket.remove(ticket);
-        if (client == null) {
+        WaitingClient client = clients[indexOf(ticket)];
+        if (client == null || client.ticket() != ticket) {
             throw new InvariantViolation("an operation was answered twice: " + ticket);
         }
+        clients[indexOf(ticket)] = null;
+        clientCount--;
         client.trace().answeredAt(clock.nanos());
         client.receiver().onOutcome(outcome, client.trace());
     }

@@ -82,6 +82,11 @@ final class BatchGatherer {
         }
     }
 
+    /// Prepares the calls that add the requests of a run.
+    void prefetch(RunRequest.Changes run) {
+        objects.prefetch(run);
+    }
+
     /// Adds one request of a run. A request that cannot be decoded is dropped, as its frame would have been.
     void add(NodeId from, RunRequest.Changes run, int index) {
         try {

@@ -364,6 +364,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         } else {
             collections.onServing(now);
             outputs.asked(run);
+            gatherer.prefetch(run.changes());
             do {
                 gatherer.add(run.from(), run.changes(), nextOfRun++);
             } while (nextOfRun < run.count()

@@ -1,10 +1,12 @@
 package io.murmur.actor.replica;
 
+import io.murmur.bytes.BytesWriter;
 import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.event.JournalRecord;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.rows.LocalRow;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -23,8 +25,10 @@ public final class LaneBatch implements StorableEvent {
     /// Record tag of lane batches in the journal.
     public static final int TAG = 1;
 
-    /// The usual size of the rows of one change.
-    private static final int ROW_BYTES = 400;
+    /// The usual size of the rows of one change, without its object and the three copies of its key.
+    private static final int ROW_OVERHEAD_BYTES = 140;
+
+    private static final int LOCAL_OVERHEAD_BYTES = 8;
 
     private final List<Recorded> recorded;
     private final boolean storesValueBytes;
@@ -76,9 +80,7 @@ public final class LaneBatch implements StorableEvent {
     /// Encodes the batch now. Otherwise the journal does that, for one lane after the other.
     void encode() {
         record = JournalRecord.encode(recorded);
-        RowWriter rows = RowWriter.detached(ROW_BYTES * recorded.size());
-        writeRows(rows);
-        encodedRows = rows;
+        encodedRows = encodeRows();
     }
 
     /// See [ObjectTable#share].
@@ -93,23 +95,55 @@ public final class LaneBatch implements StorableEvent {
 
     @Override
     public void writeRows(RowWriter rows) {
-        if (encodedRows != null) {
-            rows.append(encodedRows);
-            return;
-        }
+        rows.append(encodedRows == null ? encodeRows() : encodedRows);
+    }
+
+    private RowWriter encodeRows() {
         // Each key is written once, however often the batch has changed it.
         Map<Key, RowChange> changes = LinkedHashMap.newLinkedHashMap(recorded.size());
+        int bytes = 0;
         for (Recorded entry : recorded) {
             RowChange change = entry.row();
             if (change != null) {
                 changes.merge(change.key(), change, RowChange::followedBy);
             }
-            for (LocalRow row : entry.localRows()) {
-                Value value = row.value();
-                rows.writeLocal(entry.event().partition(), row.key().bytes(), value == null ? null : value.bytes());
+            for (int i = 0; i < entry.localRows().size(); i++) {
+                bytes += sizeOf(entry.localRows().get(i));
             }
         }
-        changes.values().forEach(change -> writeRow(change, rows));
+        for (RowChange change : changes.values()) {
+            bytes += sizeOf(change);
+        }
+        RowWriter rows = RowWriter.detached(bytes);
+        for (Recorded entry : recorded) {
+            for (int i = 0; i < entry.localRows().size(); i++) {
+                writeRow(entry.event().partition(), entry.localRows().get(i), rows);
+            }
+        }
+        for (RowChange change : changes.values()) {
+            writeRow(change, rows);
+        }
+        return rows;
+    }
+
+    /// Estimates the buffer that a row needs, so that the buffer need not grow.
+    private static int sizeOf(RowChange change) {
+        int objectBytes = change.after().valueBytes() < StoredObject.HUGE_BYTES
+                ? change.after().encodedBytes()
+                : 0;
+        return ROW_OVERHEAD_BYTES + 3 * change.key().length() + BytesWriter.copiedLengthOf(objectBytes);
+    }
+
+    private static int sizeOf(LocalRow row) {
+        Value value = row.value();
+        return LOCAL_OVERHEAD_BYTES
+                + row.key().length()
+                + (value == null ? 0 : BytesWriter.copiedLengthOf(value.length()));
+    }
+
+    private static void writeRow(int partition, LocalRow row, RowWriter rows) {
+        Value value = row.value();
+        rows.writeLocal(partition, row.key().bytes(), value == null ? null : value.bytes());
     }
 
     private void writeRow(RowChange change, RowWriter rows) {

@@ -73,7 +73,9 @@ final class LaneCollections {
 
     void onBatchDurable(LaneBatch batch) {
         for (Recorded recorded : batch.recorded()) {
-            pending.onStored(recorded.localRows());
+            if (!recorded.localRows().isEmpty()) {
+                pending.onStored(recorded.localRows());
+            }
             RowChange row = stepBeganNanos == null ? null : recorded.row();
             if (row != null
                     && row.key().isElementRow()

@@ -89,23 +89,27 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
         if (extendsLease(batch)) {
             raiseChainFloor();
         }
-        batch.recorded().forEach(this::reportStored);
+        int createdEvents = 0;
+        for (Recorded recorded : batch.recorded()) {
+            createdEvents += ownDotsOf(recorded);
+            RowChange row = recorded.row();
+            if (row != null) {
+                dependencies.stored().accept(row);
+            }
+        }
+        dependencies.statistics().eventsCreated(createdEvents);
         publishKeyCounts(batch, state);
         publishApplied(batch, state);
     }
 
-    private void reportStored(Recorded recorded) {
+    private int ownDotsOf(Recorded recorded) {
+        int count = 0;
         if (recorded.event() instanceof ReplicaEvent.ObjectChanged changed) {
             for (int i = 0; i < changed.applied().size(); i++) {
-                if (changed.applied().get(i).actor().hasSameIncarnationAs(dependencies.self())) {
-                    dependencies.statistics().eventCreated();
-                }
+                count += changed.applied().get(i).actor().hasSameIncarnationAs(dependencies.self()) ? 1 : 0;
             }
         }
-        RowChange row = recorded.row();
-        if (row != null) {
-            dependencies.stored().accept(row);
-        }
+        return count;
     }
 
     /// Returns whether the batch extends a *lease*: the range of event counters that a replica has reserved on

@@ -5,12 +5,14 @@ import io.murmur.leaderless.replica.Loaded;
 import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.DataTypes;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
 import io.murmur.storage.ObjectTable;
+import io.murmur.storage.tables.RowHashes;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +33,7 @@ final class ObjectLoader {
 
     private final ObjectTable table;
     private final ObjectDecoder decoder = new ObjectDecoder();
+    private final RowHashes hashes = new RowHashes();
     private final ReplicaStatistics statistics;
     private final Consumer<ReplicaNotice.RowDamaged> listener;
     private final Set<Key> loggedKeys = new HashSet<>();
@@ -63,6 +66,15 @@ final class ObjectLoader {
             }
             return null;
         }
+    }
+
+    /// Prepares the loads for a run.
+    void prefetch(RunRequest run) {
+        hashes.clear();
+        for (int index = 0; index < run.size(); index++) {
+            hashes.add(run.routingAt(index).partition(), run.keyHashAt(index));
+        }
+        table.prefetch(hashes);
     }
 
     /// Returns a small, intact object that is in memory, and otherwise null. Never waits for the disk.

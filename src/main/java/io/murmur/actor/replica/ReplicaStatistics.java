@@ -45,12 +45,14 @@ public final class ReplicaStatistics {
     }
 
     void applied(int partition, VersionVector withoutGaps) {
-        applied.set(partition, withoutGaps);
+        applied.setRelease(partition, withoutGaps);
     }
 
     /// Raises the time of the newest write to `hybridTime`, unless it is already later.
     void newest(long hybridTime) {
-        newest.accumulateAndGet(hybridTime, Math::max);
+        if (hybridTime > newest.get()) {
+            newest.accumulateAndGet(hybridTime, Math::max);
+        }
     }
 
     void recordBatch(int requests) {
@@ -58,8 +60,8 @@ public final class ReplicaStatistics {
         changes.add(requests);
     }
 
-    void eventCreated() {
-        eventCreated.increment();
+    void eventsCreated(int count) {
+        eventCreated.add(count);
     }
 
     void freeingUntil(int partition, long nanos) {

@@ -38,6 +38,7 @@ final class RunReader {
     List<ReplicaReply> read(ReaderActor.Command.Run command, Now now, Consumer<ReplicaRequest.Query> serveAlone) {
         List<ReplicaReply> replies = new ArrayList<>(command.count());
         boolean isLocal = command.run() instanceof RunRequest.CachedReads;
+        objects.prefetch(command.run());
         for (ReplicaRequest.Query query : command.run().queries()) {
             ReplicaReply reply = command.deadline().hasPassed(now) || !mayServe.test(query) ? null : read(query, now);
             // Check again: a new epoch may have dropped the rows while they were being read.

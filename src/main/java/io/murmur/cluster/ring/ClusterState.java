@@ -52,7 +52,8 @@ public final class ClusterState {
             List<Integer> partitions,
             SortedMap<NodeId, List<Integer>> shared,
             List<NodeId> peers,
-            Set<NodeId> lost) {
+            Set<NodeId> lost,
+            PartitionRoles roles) {
 
         static Topology of(NodeId self, PartitionMap partitionMap, Set<NodeId> lost) {
             List<Integer> partitions = partitionMap.partitionsOf(self);
@@ -65,7 +66,14 @@ public final class ClusterState {
             }
             shared.remove(self);
             return new Topology(
-                    self, partitionMap, partitionMap.nodes(), partitions, shared, List.copyOf(shared.keySet()), lost);
+                    self,
+                    partitionMap,
+                    partitionMap.nodes(),
+                    partitions,
+                    shared,
+                    List.copyOf(shared.keySet()),
+                    lost,
+                    new PartitionRoles(self, partitionMap));
         }
     }
 
@@ -191,14 +199,12 @@ public final class ClusterState {
     /// Returns the epoch of a partition. Returns 0, which is never a valid epoch, if the partition does not exist.
     /// Messages from other nodes may contain any number.
     public long epochOf(int partition) {
-        boolean exists =
-                partition >= 0 && partition < partitionMap().partitions().count();
-        return exists ? partitionMap().epochOf(partition) : 0;
+        return topology.roles().epochOf(partition);
     }
 
     /// Returns whether this node is a replica of the partition. If not, it can only serve as a fallback node.
     public boolean isReplica(int partition) {
-        return partitionMap().isReplica(self(), partition);
+        return topology.roles().isReplica(partition);
     }
 
     /// Returns whether this node is about to become a replica of the partition.

@@ -56,6 +56,15 @@ final class PartitionSize {
         return counted;
     }
 
+    /// Returns whether a change affects any sum. Replacing a value with one of the same size does not.
+    static boolean isChangedBy(RowChange row) {
+        StoredObject before = row.before();
+        StoredObject after = row.after();
+        return before.isKnown() != after.isKnown()
+                || IndexRow.expiryOf(before) != IndexRow.expiryOf(after)
+                || before.bytesWithRows() != after.bytesWithRows();
+    }
+
     void onChanged(int namespace, RowChange row) {
         if (counted != null) {
             apply(counted, namespace, row);

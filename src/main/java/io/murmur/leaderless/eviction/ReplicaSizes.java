@@ -244,7 +244,9 @@ public final class ReplicaSizes {
             RowChange row = recorded.row();
             if (row != null && !row.key().isElementRow()) {
                 int namespace = namespaces.indexOf(row.key());
-                sizeOf(row.partition()).onChanged(namespace, row);
+                if (PartitionSize.isChangedBy(row)) {
+                    sizeOf(row.partition()).onChanged(namespace, row);
+                }
                 NamespaceCapacity capacity = byNamespace.get(namespace);
                 boolean isLimited = row.key().isInAnyOf(capacity.limitedDatabases());
                 if (isLimited && hasRecentWrite(row, now)) {

@@ -10,7 +10,6 @@ import io.murmur.leaderless.replica.event.DigestChange;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.value.OperationBounds;
-import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.IntervalSet;
@@ -124,11 +123,12 @@ public final class ReplicaState {
 
     private void evolveChanged(ReplicaEvent.ObjectChanged changed) {
         clock.addAll(changed.applied());
-        for (Dot dot : changed.applied()) {
+        for (int i = 0; i < changed.applied().size(); i++) {
+            Dot dot = changed.applied().get(i);
             advanceLastCounter(dot.actor(), dot.counter());
         }
-        for (OperationId operation : changed.operations()) {
-            operations.add(operation);
+        for (int i = 0; i < changed.operations().size(); i++) {
+            operations.add(changed.operations().get(i));
         }
         hybridTime = Math.max(hybridTime, changed.hybridTime());
         count(changed.count());

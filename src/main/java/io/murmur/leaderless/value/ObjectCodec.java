@@ -113,14 +113,14 @@ public final class ObjectCodec {
 
     private static List<Sibling> siblings(BytesReader in, byte[] encoded, VersionVector context, PartReader parts) {
         int count = in.count(in.remaining() / SIBLING_BYTES_MIN);
-        List<Sibling> siblings = new ArrayList<>(count);
+        Sibling[] siblings = new Sibling[count];
         CRC32C checksum = new CRC32C();
         for (int i = 0; i < count; i++) {
             int start = in.position();
             Dot dot = Dot.readFrom(in);
-            if (i > 0 && siblings.getLast().isWrittenBy(dot.actor())) {
+            if (i > 0 && siblings[i - 1].isWrittenBy(dot.actor())) {
                 // One instance for each writer saves memory, and makes dots fast to compare.
-                dot = new Dot(siblings.getLast().dot().actor(), dot.counter());
+                dot = new Dot(siblings[i - 1].dot().actor(), dot.counter());
             }
             Sibling sibling = readSibling(dot, in.i64(), OperationId.readFrom(in), in, parts);
             checksum.reset();
@@ -128,12 +128,12 @@ public final class ObjectCodec {
             if (in.i32() != (int) checksum.getValue()) {
                 throw new MalformedBytes("the checksum of sibling " + dot + " does not match its bytes");
             }
-            if (!context.covers(dot) || (i > 0 && siblings.get(i - 1).dot().compareTo(dot) >= 0)) {
+            if (!context.covers(dot) || (i > 0 && siblings[i - 1].dot().compareTo(dot) >= 0)) {
                 throw new MalformedBytes("sibling " + dot + " is out of order or outside of its context");
             }
-            siblings.add(sibling);
+            siblings[i] = sibling;
         }
-        return List.copyOf(siblings);
+        return List.of(siblings);
     }
 
     private static Totals readSupersededTotals(BytesReader in, byte[] encoded, VersionVector context) {

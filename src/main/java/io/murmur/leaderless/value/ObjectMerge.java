@@ -39,7 +39,7 @@ public final class ObjectMerge {
         if (!right.isKnown() || left.equals(right)) {
             return left;
         }
-        if (!left.isKnown()) {
+        if (!left.isKnown() || replaces(right, left)) {
             return right;
         }
         List<Sibling> kept = new ArrayList<>(
@@ -67,6 +67,18 @@ public final class ObjectMerge {
                 && kept.equals(right.siblings())
                 && superseded.equals(right.superseded());
         return equalsRight ? right : StoredObject.of(context, kept, superseded);
+    }
+
+    /// Returns whether `later` is the merge of both objects, as after most writes: it has seen all events of `earlier`,
+    /// and its own siblings are new. This test needs no new lists.
+    private boolean replaces(StoredObject later, StoredObject earlier) {
+        boolean areAllNew = dropsCoveredSiblings
+                && earlier.superseded().isEmpty()
+                && later.superseded().isEmpty();
+        for (int i = 0; areAllNew && i < later.siblings().size(); i++) {
+            areAllNew = !earlier.context().covers(later.siblings().get(i).dot());
+        }
+        return areAllNew && later.context().dominates(earlier.context());
     }
 
     /// Adds the surviving siblings of `right` to `kept`. Starts at index `rightIndex` and stops before `dot`, or at

@@ -107,7 +107,8 @@ public final class StoredObject {
     /// and even objects with thousands of elements have few.
     private static List<Sibling> expiriesOf(List<Sibling> siblings) {
         List<Sibling> expiries = List.of();
-        for (Sibling sibling : siblings) {
+        for (int i = 0; i < siblings.size(); i++) {
+            Sibling sibling = siblings.get(i);
             if (sibling.isExpiry()) {
                 // Allocate a list only when the first expiry is found.
                 expiries = expiries.isEmpty() ? new ArrayList<>(2) : expiries;
@@ -210,7 +211,7 @@ public final class StoredObject {
 
     /// Returns whether the key was ever written, as far as this replica knows.
     public boolean isKnown() {
-        return context.size() > 0;
+        return isAlive || context.size() > 0;
     }
 
     /// Returns whether the object has a value, even an expired one.

@@ -25,9 +25,13 @@ public final class PartitionClock {
 
     private static final IntervalSet ALL_COUNTERS = IntervalSet.EMPTY.with(1, LAST_COUNTER);
 
-    /// The node and the incarnation of each writer, as pairs of longs in the order of [#actors]. [#applied] holds the
-    /// counters in the same order. The binary search reads only this array. That saves cache misses, because
-    /// consecutive writes usually go to different partitions, whose clocks are rarely in the processor's cache.
+    private static final int LONGS_PER_WRITER = 3;
+    private static final long HAS_GAP = 0;
+
+    /// Three longs for each writer, in the order of [#actors]: its node, its incarnation, and its last counter. That
+    /// counter is [#HAS_GAP] unless the clock has all earlier ones too, and only then does [#applied] hold them.
+    /// So a write usually touches only this array. That saves cache misses, because consecutive writes go to
+    /// different partitions, whose clocks are rarely in the processor's cache.
     private long[] ids = {};
 
     private ActorId[] actors = {};
@@ -35,7 +39,10 @@ public final class PartitionClock {
     private int actorCount;
 
     public void add(Dot dot) {
-        if (!covers(dot)) {
+        int index = indexOf(dot.actor());
+        if (index >= 0 && lastAt(index) != HAS_GAP && lastAt(index) == dot.counter() - 1) {
+            ids[LONGS_PER_WRITER * index + 2]++;
+        } else if (!covers(index, dot.counter())) {
             addRange(dot.actor(), dot.counter(), dot.counter());
         }
     }
@@ -46,12 +53,30 @@ public final class PartitionClock {
     }
 
     public boolean covers(Dot dot) {
-        return appliedOf(dot.actor()).contains(dot.counter());
+        return covers(indexOf(dot.actor()), dot.counter());
+    }
+
+    private boolean covers(int index, long counter) {
+        return index >= 0 && (lastAt(index) == HAS_GAP ? applied[index].contains(counter) : counter <= lastAt(index));
+    }
+
+    private long lastAt(int index) {
+        return ids[LONGS_PER_WRITER * index + 2];
+    }
+
+    private IntervalSet countersAt(int index) {
+        return lastAt(index) == HAS_GAP ? applied[index] : IntervalSet.EMPTY.with(1, lastAt(index));
+    }
+
+    private void setCountersAt(int index, IntervalSet counters) {
+        long last = counters.isContiguous() ? counters.max() : HAS_GAP;
+        ids[LONGS_PER_WRITER * index + 2] = last;
+        applied[index] = last == HAS_GAP ? counters : IntervalSet.EMPTY;
     }
 
     public IntervalSet appliedOf(ActorId actor) {
         int index = indexOf(actor);
-        return index >= 0 ? applied[index] : IntervalSet.EMPTY;
+        return index >= 0 ? countersAt(index) : IntervalSet.EMPTY;
     }
 
     /// Returns the index of the writer. If the writer is absent, the result is negative as in
@@ -61,8 +86,11 @@ public final class PartitionClock {
         int to = actorCount - 1;
         while (from <= to) {
             int middle = (from + to) >>> 1;
-            int byNode = Long.compareUnsigned(ids[2 * middle], actor.node().bits());
-            int order = byNode != 0 ? byNode : Long.compareUnsigned(ids[2 * middle + 1], actor.incarnation());
+            int byNode = Long.compareUnsigned(
+                    ids[LONGS_PER_WRITER * middle], actor.node().bits());
+            int order = byNode != 0
+                    ? byNode
+                    : Long.compareUnsigned(ids[LONGS_PER_WRITER * middle + 1], actor.incarnation());
             if (order == 0) {
                 return middle;
             }
@@ -76,7 +104,7 @@ public final class PartitionClock {
     public Map<ActorId, IntervalSet> byActor() {
         Map<ActorId, IntervalSet> countersByActor = new LinkedHashMap<>();
         for (int i = 0; i < actorCount; i++) {
-            countersByActor.put(actors[i], applied[i]);
+            countersByActor.put(actors[i], countersAt(i));
         }
         return countersByActor;
     }
@@ -91,7 +119,7 @@ public final class PartitionClock {
         long[] counters = new long[actorCount];
         int size = 0;
         for (int i = 0; i < actorCount; i++) {
-            long counter = applied[i].contiguousTo();
+            long counter = lastAt(i) == HAS_GAP ? applied[i].contiguousTo() : lastAt(i);
             if (counter > 0) {
                 writers[size] = actors[i];
                 counters[size++] = counter;
@@ -112,7 +140,7 @@ public final class PartitionClock {
     public long size() {
         long size = 0;
         for (int i = 0; i < actorCount; i++) {
-            size += applied[i].max() < LAST_COUNTER ? applied[i].size() : 0;
+            size += countersAt(i).max() < LAST_COUNTER ? countersAt(i).size() : 0;
         }
         return size;
     }
@@ -130,7 +158,9 @@ public final class PartitionClock {
     /// Adds dots in any order. Many dots are joined in halves, which copies fewer intervals.
     public void addAll(List<Dot> dots) {
         if (dots.size() <= SINGLE_DOTS_MAX) {
-            dots.forEach(this::add);
+            for (int i = 0; i < dots.size(); i++) {
+                add(dots.get(i));
+            }
             return;
         }
         PartitionClock added = new PartitionClock();
@@ -148,7 +178,7 @@ public final class PartitionClock {
     public PartitionClock minus(PartitionClock other) {
         PartitionClock remaining = new PartitionClock();
         for (int i = 0; i < actorCount; i++) {
-            remaining.put(actors[i], applied[i].minus(other.appliedOf(actors[i])));
+            remaining.put(actors[i], countersAt(i).minus(other.appliedOf(actors[i])));
         }
         return remaining;
     }
@@ -157,7 +187,7 @@ public final class PartitionClock {
     public PartitionClock upTo(Dot last) {
         PartitionClock head = new PartitionClock();
         for (int i = 0; i < actorCount && actors[i].compareTo(last.actor()) <= 0; i++) {
-            head.put(actors[i], actors[i].equals(last.actor()) ? applied[i].upTo(last.counter()) : applied[i]);
+            head.put(actors[i], actors[i].equals(last.actor()) ? countersAt(i).upTo(last.counter()) : countersAt(i));
         }
         return head;
     }
@@ -177,7 +207,7 @@ public final class PartitionClock {
     private void put(ActorId actor, IntervalSet counters) {
         int index = indexOf(actor);
         if (index >= 0) {
-            applied[index] = counters;
+            setCountersAt(index, counters);
         } else if (!counters.isEmpty()) {
             // A negative index encodes the insertion point.
             insert(-index - 1, actor, counters);
@@ -188,15 +218,16 @@ public final class PartitionClock {
         if (actorCount == actors.length) {
             actors = Arrays.copyOf(actors, 2 * actorCount + 1);
             applied = Arrays.copyOf(applied, actors.length);
-            ids = Arrays.copyOf(ids, 2 * actors.length);
+            ids = Arrays.copyOf(ids, LONGS_PER_WRITER * actors.length);
         }
         System.arraycopy(actors, index, actors, index + 1, actorCount - index);
         System.arraycopy(applied, index, applied, index + 1, actorCount - index);
-        System.arraycopy(ids, 2 * index, ids, 2 * index + 2, 2 * (actorCount - index));
+        int at = LONGS_PER_WRITER * index;
+        System.arraycopy(ids, at, ids, at + LONGS_PER_WRITER, LONGS_PER_WRITER * actorCount - at);
         actors[index] = actor;
-        applied[index] = counters;
-        ids[2 * index] = actor.node().bits();
-        ids[2 * index + 1] = actor.incarnation();
+        ids[at] = actor.node().bits();
+        ids[at + 1] = actor.incarnation();
+        setCountersAt(index, counters);
         actorCount++;
     }
 
@@ -213,7 +244,7 @@ public final class PartitionClock {
         out.varint(actorCount);
         for (int i = 0; i < actorCount; i++) {
             actors[i].writeTo(out);
-            applied[i].writeTo(out);
+            countersAt(i).writeTo(out);
         }
     }
 

@@ -19,6 +19,8 @@ public final class VersionVector {
 
     public static final VersionVector EMPTY = new VersionVector(new ActorId[0], new long[0]);
 
+    private static final int FEW_ACTORS = 4;
+
     private final ActorId[] actors;
     private final long[] counters;
 
@@ -55,8 +57,18 @@ public final class VersionVector {
 
     /// Returns the highest counter of `actor`, or 0 if there is none.
     public long counterOf(ActorId actor) {
-        int index = Arrays.binarySearch(actors, actor);
+        int index = indexOf(actor);
         return index >= 0 ? counters[index] : 0;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Decoded ids are shared, and a context has few writers.
+    private int indexOf(ActorId actor) {
+        for (int i = 0; i < Math.min(actors.length, FEW_ACTORS); i++) {
+            if (actors[i] == actor) {
+                return i;
+            }
+        }
+        return Arrays.binarySearch(actors, actor);
     }
 
     public boolean covers(Dot dot) {
@@ -74,7 +86,7 @@ public final class VersionVector {
     }
 
     public VersionVector with(Dot dot) {
-        int index = Arrays.binarySearch(actors, dot.actor());
+        int index = indexOf(dot.actor());
         if (index >= 0) {
             if (counters[index] >= dot.counter()) {
                 return this;
@@ -93,6 +105,13 @@ public final class VersionVector {
         }
         if (actors.length == 0) {
             return other;
+        }
+        if (Arrays.equals(actors, other.actors)) {
+            long[] greater = new long[counters.length];
+            for (int i = 0; i < greater.length; i++) {
+                greater[i] = Math.max(counters[i], other.counters[i]);
+            }
+            return new VersionVector(actors, greater);
         }
         ActorId[] mergedActors = new ActorId[actors.length + other.actors.length];
         long[] mergedCounters = new long[mergedActors.length];

@@ -29,7 +29,7 @@ public final class JournalRows {
         checksum.update(event.kind());
         checksum.update(content, 0, content.length);
         // The zero is a placeholder for the chain number, which the checksum therefore does not cover.
-        operations.out().u8(event.kind()).i64(0).i32((int) checksum.getValue()).raw(content);
+        operations.out().u8(event.kind()).i64(0).i32((int) checksum.getValue()).rawShared(content);
     }
 
     /// One event in a journal.

@@ -82,6 +82,12 @@ public final class WriteOperations {
         count += other.count;
     }
 
+    /// Like [#append], but `other` must not be changed afterwards, and no later change may overwrite its bytes.
+    public void appendShared(WriteOperations other) {
+        out.appendShared(other.out);
+        count += other.count;
+    }
+
     public void reset() {
         out.reset();
         count = 0;

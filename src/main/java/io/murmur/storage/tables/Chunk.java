@@ -26,6 +26,11 @@ final class Chunk {
     private static final int INDEX_LENGTH = 16;
     private static final int HEADER_BYTES = 20;
 
+    private static final int CACHE_LINE_BYTES = 64;
+
+    /// The processor detects the sequential read of a longer entry by itself.
+    private static final int TOUCHED_BYTES_MAX = 1 << 10;
+
     private final ByteBuffer memory;
     private final int number;
     private int end;
@@ -119,6 +124,16 @@ final class Chunk {
 
     int sizeAt(int offset) {
         return memory.getInt(offset + SIZE);
+    }
+
+    /// Reads one byte in each further cache line of an entry, which may have been replaced. Returns their sum.
+    long touch(int offset) {
+        int last = Math.min(offset + Math.min(sizeAt(offset), TOUCHED_BYTES_MAX), memory.capacity());
+        long sum = 0;
+        for (int at = (offset | (CACHE_LINE_BYTES - 1)) + 1; at < last; at += CACHE_LINE_BYTES) {
+            sum += memory.get(at);
+        }
+        return sum;
     }
 
     int keyLengthAt(int offset) {

@@ -45,6 +45,12 @@ final class ChunkPool implements AutoCloseable {
         return all[Chunk.numberIn(address)];
     }
 
+    /// Like [#of], for an address that was read without a lock, or is 0.
+    @Nullable
+    Chunk find(int address) {
+        return all[Chunk.numberIn(address)];
+    }
+
     /// Returns an empty chunk, or null if the generations use all chunks.
     @Nullable
     Chunk take(boolean isCacheable) {

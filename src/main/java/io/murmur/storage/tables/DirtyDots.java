@@ -1,7 +1,6 @@
 package io.murmur.storage.tables;
 
 import io.murmur.bytes.ByteSlice;
-import io.murmur.bytes.BytesReader;
 import io.murmur.machine.Invariant;
 import io.murmur.storage.rocks.Keys;
 import java.util.ArrayList;
@@ -111,10 +110,10 @@ final class DirtyDots {
     ///
     /// @param entry an entry whose key ends with the value of the row, or [DirtyRows#NONE] to delete the row
     int add(ByteSlice key, int entry) {
-        BytesReader in = key.reader().skip(Short.BYTES);
-        Writer writer = writerOf(in.i64(), in.i64());
-        long counter = in.i64();
-        Invariant.check(in.isAtEnd() && counter >= 0, "the key of a dot row ends with a counter");
+        Invariant.check(key.length() == Short.BYTES + 3 * Long.BYTES, "the key of a dot row ends with a counter");
+        Writer writer = writerOf(key.i64At(Short.BYTES), key.i64At(Short.BYTES + Long.BYTES));
+        long counter = key.i64At(Short.BYTES + 2 * Long.BYTES);
+        Invariant.check(counter >= 0, "the counter of a dot row is not negative");
         if (entry != DirtyRows.NONE) {
             writer.put(counter, entry);
         } else if (writer.cancel(counter) && cancels) {

@@ -120,7 +120,7 @@ final class DirtyRows {
     /// @param later the changes of the next generation, which make some of them obsolete
     void linkAll(ObjectCache cache, @Nullable DirtyRows later) {
         for (long slot : slots) {
-            if (slot != NONE && later != null && later.mayHave(hashIn(slot))) {
+            if (slot != NONE && later != null && later.likelyAddress(hashIn(slot)) != NONE) {
                 cache.remove(hashIn(slot));
             } else if (slot != NONE) {
                 cache.link(hashIn(slot), memory.chunkOf((int) slot), Chunk.offsetIn((int) slot));
@@ -128,12 +128,22 @@ final class DirtyRows {
         }
     }
 
-    private boolean mayHave(int hash) {
-        int position = hash & (slots.length - 1);
-        while (slots[position] != NONE && hashIn(slots[position]) != hash) {
-            position = (position + 1) & (slots.length - 1);
+    /// Reads the first slot that a hash can have. Needs no lock.
+    long touchSlot(int hash) {
+        long[] table = slots;
+        return table[hash & (table.length - 1)];
+    }
+
+    /// Like [#find], but does not compare the key. Without the lock, the result is only a hint.
+    int likelyAddress(int hash) {
+        long[] table = slots;
+        int position = hash & (table.length - 1);
+        long slot = table[position];
+        while (slot != NONE && hashIn(slot) != hash) {
+            position = (position + 1) & (table.length - 1);
+            slot = table[position];
         }
-        return slots[position] != NONE;
+        return (int) slot;
     }
 
     /// Returns the changes of a table from the key `from` to before the key `end`.

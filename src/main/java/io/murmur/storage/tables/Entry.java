@@ -1,6 +1,7 @@
 package io.murmur.storage.tables;
 
 import io.murmur.bytes.ByteSlice;
+import io.murmur.storage.rocks.Keys;
 
 /// The changes under one key. An object and its index row have the same key, and share an entry.
 ///
@@ -15,8 +16,10 @@ record Entry(ByteSlice key, int hash, Cell value, Cell index) {
         this(key, hashOf(key), value, index);
     }
 
+    /// The key of an object contains a hash already, so [RowHashes] needs no row keys.
     static int hashOf(ByteSlice key) {
-        return (int) key.xxHash64();
+        boolean hasHash = key.length() >= Keys.PREFIX_BYTES && key.u16At(0) < Keys.LOCAL_PARTITIONS;
+        return (int) (hasHash ? key.i64At(Short.BYTES) : key.xxHash64());
     }
 
     boolean isSmall() {

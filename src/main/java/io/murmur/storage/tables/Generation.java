@@ -125,7 +125,7 @@ final class Generation {
     }
 
     private int addEntry(Family table, Entry entry) {
-        DirtyPartition partition = partitionToChange(entry.key().reader().u16());
+        DirtyPartition partition = partitionToChange(entry.key().u16At(0));
         long bytesBefore = memory.bytes();
         int address = Objects.requireNonNull(partition.rowsOf(table))
                 .add(entry, partition.scans().get() == 0);

@@ -69,6 +69,18 @@ final class ObjectCache implements AutoCloseable {
         }
     }
 
+    /// Reads the set of a hash, without a lock.
+    long touchSet(int hash) {
+        ByteBuffer table = slots;
+        return table == null ? 0 : table.getLong(setOf(hash) * SET_SLOTS * Long.BYTES);
+    }
+
+    /// Returns the address that the object with this hash has had a moment ago, or 0.
+    int likelyAddress(int hash) {
+        ByteBuffer table = slots;
+        return table == null ? 0 : addressIn(table.getLong(positionOf(table, hash)), hash);
+    }
+
     /// Copies an object into the cache. If that is not possible, it removes the earlier object of its key.
     synchronized void put(Entry object) {
         boolean isWanted = object.isSmall() && object.value().length() >= 0;

@@ -80,6 +80,13 @@ final class RowMemory implements AutoCloseable {
         return chunks[Chunk.numberIn(address)];
     }
 
+    /// Like [#chunkOf], for an address that was read without a lock.
+    @Nullable
+    Chunk find(int address) {
+        Chunk[] all = chunks;
+        return Chunk.numberIn(address) < all.length ? all[Chunk.numberIn(address)] : null;
+    }
+
     byte[] copyKey(int address) {
         return chunkOf(address).copyKey(Chunk.offsetIn(address), 0);
     }

@@ -29,6 +29,9 @@ public final class WriteBackCache implements AutoCloseable {
     /// A partition uses the lock with its number, modulo this count.
     private static final int LOCKS = 256;
 
+    /// The number of rows from which a prefetch saves more than it costs.
+    private static final int PREFETCHED_ROWS_MIN = 3;
+
     /// @param sealed the generation that a checkpoint is writing, or null
     private record Generations(Generation active, @Nullable Generation sealed) {
 
@@ -71,6 +74,8 @@ public final class WriteBackCache implements AutoCloseable {
     /// The locks that the current batch holds.
     private final BitSet heldLocks = new BitSet(LOCKS);
 
+    private final RowHashes applying = new RowHashes();
+
     private volatile Generations generations;
 
     /// Increases when a generation is sealed, or a batch goes directly to RocksDB. If it increases during a read
@@ -100,8 +105,12 @@ public final class WriteBackCache implements AutoCloseable {
 
     private void apply(byte[] batch, @Nullable Generation active) {
         try {
-            for (var operation = new OperationReader(batch, WriteOperations.HEADER_BYTES); operation.next(); ) {
-                apply(operation, active);
+            var ahead = new OperationReader(batch, WriteOperations.HEADER_BYTES);
+            var operation = new OperationReader(batch, WriteOperations.HEADER_BYTES);
+            for (int count = prefetchNext(ahead); count > 0; count = prefetchNext(ahead)) {
+                for (; count > 0 && operation.next(); count--) {
+                    apply(operation, active);
+                }
             }
             if (active != null) {
                 active.endBatch();
@@ -111,6 +120,36 @@ public final class WriteBackCache implements AutoCloseable {
                 locks.get(number).unlock();
             }
             heldLocks.clear();
+        }
+    }
+
+    /// Prefetches the objects of the next operations, and returns the number of these operations.
+    private int prefetchNext(OperationReader operation) {
+        int count = 0;
+        for (applying.clear(); applying.size() < RowHashes.SIZE_MAX && operation.next(); count++) {
+            if (operation.family() == Family.OBJECTS) {
+                applying.add(operation.partition(), Entry.hashOf(operation.key()));
+            }
+        }
+        prefetch(applying);
+        return count;
+    }
+
+    /// Loads objects that are in memory into the processor's cache. Never waits for a lock.
+    public void prefetch(RowHashes rows) {
+        if (rows.size() < PREFETCHED_ROWS_MIN) {
+            return;
+        }
+        // Any one lock keeps the memory from being freed.
+        ReentrantLock lock = locks.get(rows.firstPartition() % LOCKS);
+        if (lock.tryLock()) {
+            try {
+                if (!isClosed) {
+                    rows.prefetch(active(), objects);
+                }
+            } finally {
+                lock.unlock();
+            }
         }
     }
 

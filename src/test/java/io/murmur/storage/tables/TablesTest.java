@@ -509,7 +509,9 @@ final class TablesTest {
     /// Returns a key of any table that sorts by `number`. Some keys differ in their first eight bytes, and some only
     /// later.
     private static byte[] key(int partition, int number) {
-        return Keys.dot(partition, (number / 4 * 80L) << 48, 0, number);
+        // The tables take bytes 6 to 9 as the hash, as in the key of an object.
+        long hash = (number / 4 * 40_503L + partition * 7_919L) << 16 & 0xFFFF0000L | (number & 0xFFFF);
+        return Keys.dot(partition, (number / 4 * 80L) << 48 | hash, 0, number);
     }
 
     private static String text(byte[] key, byte[] value) {

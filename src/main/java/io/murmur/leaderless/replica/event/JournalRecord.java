@@ -50,7 +50,7 @@ public final class JournalRecord {
 
     public static byte[] encode(List<Recorded> batch) {
         List<ActorId> actors = actorsOf(batch);
-        BytesWriter out = new BytesWriter(32 + 64 * batch.size());
+        BytesWriter out = new BytesWriter(64 + 80 * batch.size());
         out.u8(FORMAT).varint(actors.size());
         actors.forEach(actor -> actor.writeTo(out));
         out.varint(batch.size());

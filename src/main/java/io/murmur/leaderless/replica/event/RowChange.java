@@ -48,9 +48,9 @@ public record RowChange(
     /// Returns the dots to delete from the dot index.
     public List<Dot> removedDots() {
         List<Dot> removed = missingFrom(before, after);
-        for (Dot dot : staleDots) {
-            if (!after.holds(dot)) {
-                removed.add(dot);
+        for (int i = 0; i < staleDots.size(); i++) {
+            if (!after.holds(staleDots.get(i))) {
+                removed.add(staleDots.get(i));
             }
         }
         return removed;
@@ -77,7 +77,8 @@ public record RowChange(
         List<Sibling> others = other.siblings();
         int index = 0;
         // Both lists are sorted by dot.
-        for (Sibling sibling : object.siblings()) {
+        for (int i = 0; i < object.siblings().size(); i++) {
+            Sibling sibling = object.siblings().get(i);
             // A change shares most siblings with the object before it.
             int order = index < others.size() && others.get(index) == sibling ? 0 : -1;
             index += order == 0 ? 1 : 0;

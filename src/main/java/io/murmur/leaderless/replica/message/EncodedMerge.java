@@ -3,6 +3,7 @@ package io.murmur.leaderless.replica.message;
 import io.murmur.bytes.ByteSlice;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.DataTypes;
 import io.murmur.leaderless.version.ActorId;
@@ -26,9 +27,19 @@ public record EncodedMerge(Routing routing, ByteSlice body) {
         return new EncodedMerge(routing, ByteSlice.ofOwned(out.buffer(), 0, out.size()));
     }
 
+    /// Returns the hash of the key, or 0 if the body is not valid.
+    long keyHash() {
+        try {
+            BytesReader in = body.reader();
+            return in.slice(in.count(in.remaining())).xxHash64();
+        } catch (MalformedBytes _) {
+            return 0;
+        }
+    }
+
     /// Returns the request.
     ///
-    /// @throws io.murmur.bytes.MalformedBytes if the body is not valid
+    /// @throws MalformedBytes if the body is not valid
     public ReplicaRequest.Merge decode() {
         BytesReader in = body.reader();
         Key key = Key.ofOwned(in.bytes());

@@ -21,6 +21,9 @@ public sealed interface RunRequest extends Message {
 
     Routing routingAt(int index);
 
+    /// Returns the hash of the key that a request needs, as a hint. It has no meaning if the request is not valid.
+    long keyHashAt(int index);
+
     /// Requests for lanes.
     sealed interface Changes extends RunRequest {
 
@@ -47,6 +50,17 @@ public sealed interface RunRequest extends Message {
         default Routing routingAt(int index) {
             return queries().get(index).routing();
         }
+
+        @Override
+        default long keyHashAt(int index) {
+            ReplicaRequest.Query query = queries().get(index);
+            if (query instanceof ReplicaRequest.Read read) {
+                return read.key().hash();
+            }
+            return query instanceof ReplicaRequest.Compare compare
+                    ? compare.key().hash()
+                    : 0;
+        }
     }
 
     /// The first step of writes. Only a coordinator on the same node sends it.
@@ -60,6 +74,11 @@ public sealed interface RunRequest extends Message {
         @Override
         public Routing routingAt(int index) {
             return requests.get(index).routing();
+        }
+
+        @Override
+        public long keyHashAt(int index) {
+            return requests.get(index).key().hash();
         }
 
         @Override
@@ -94,6 +113,11 @@ public sealed interface RunRequest extends Message {
         @Override
         public Routing routingAt(int index) {
             return merges.get(index).routing();
+        }
+
+        @Override
+        public long keyHashAt(int index) {
+            return merges.get(index).keyHash();
         }
 
         @Override

@@ -326,7 +326,7 @@ final class Connection implements Subscriber.Outlet {
             return;
         }
         if (dependencies.slowLog().isSlow(command.elapsedNanos()) && !command.isBlocking()) {
-            dependencies.slowLog().add(command.request(), session, chain.totalBreakdown());
+            dependencies.slowLog().add(command.request(), session, chain::totalBreakdown);
         }
         // The weight is the number of commands that this sample stands for, or 0 if the command is not sampled.
         int weight = dependencies.sampler().drawSampleWeight(chain.endNanos());

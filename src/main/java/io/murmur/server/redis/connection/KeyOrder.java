@@ -4,7 +4,9 @@ import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -36,7 +38,9 @@ final class KeyOrder<T extends KeyOrder.Operation> {
         boolean usesSlot();
     }
 
-    private final LookupTable<Key, KeyQueue<T>> queues = new LookupTable<>();
+    private final Map<Key, KeyQueue<T>> queues = new HashMap<>();
+
+    /// Empty until the first script, so that other connections do not pay for it.
     private final LookupTable<Integer, SlotQueue<T>> slots = new LookupTable<>();
     /// The operations that do not conflict with earlier ones, and wait only for the limits.
     private final ArrayDeque<T> ready = new ArrayDeque<>();
@@ -45,6 +49,7 @@ final class KeyOrder<T extends KeyOrder.Operation> {
     private final Consumer<T> start;
     private int inFlight;
     private boolean isStarting;
+    private boolean tracksSlots;
 
     /// @param hasMemory tests whether there is enough memory for the outcome of an operation
     /// @param start starts an operation. The operation may finish before `start` returns
@@ -56,9 +61,23 @@ final class KeyOrder<T extends KeyOrder.Operation> {
 
     /// The state of one key. It works like a read-write lock with a queue of waiting operations.
     private static final class KeyQueue<T extends Operation> {
-        private final ArrayDeque<T> waiting = new ArrayDeque<>(2);
+        /// Null until an operation has to wait.
+        private @Nullable ArrayDeque<T> waiting;
+
         private int activeReads;
         private boolean hasActiveWrite;
+
+        ArrayDeque<T> waiting() {
+            if (waiting == null) {
+                waiting = new ArrayDeque<>(2);
+            }
+            return waiting;
+        }
+
+        @Nullable
+        T firstWaiting() {
+            return waiting == null ? null : waiting.peek();
+        }
 
         boolean canAcquire(T operation) {
             return !hasActiveWrite && (activeReads == 0 || !operation.isWrite());
@@ -104,31 +123,42 @@ final class KeyOrder<T extends KeyOrder.Operation> {
             startReady();
             return;
         }
-        SlotQueue<T> slot = slots.get(key.slot());
-        if (slot == null) {
-            slot = new SlotQueue<>();
-            slots.put(key.slot(), slot);
+        if (operation.usesSlot() && !tracksSlots) {
+            tracksSlots = true;
+            queues.keySet().forEach(busy -> slotOf(busy).busyKeys++);
         }
-        if (!slot.waiting.isEmpty() || !slot.canEnter(operation)) {
+        SlotQueue<T> slot = tracksSlots ? slotOf(key) : null;
+        if (slot != null && (!slot.waiting.isEmpty() || !slot.canEnter(operation))) {
             slot.waiting.add(operation);
         } else if (enter(slot, operation)) {
             startReady();
         }
     }
 
+    private SlotQueue<T> slotOf(Key key) {
+        SlotQueue<T> slot = slots.get(key.slot());
+        if (slot == null) {
+            slot = new SlotQueue<>();
+            slots.put(key.slot(), slot);
+        }
+        return slot;
+    }
+
     /// Passes an operation to the queue of its key, and returns whether it is ready.
-    private boolean enter(SlotQueue<T> slot, T operation) {
+    private boolean enter(@Nullable SlotQueue<T> slot, T operation) {
         Key key = Objects.requireNonNull(operation.key());
-        slot.isExclusive = operation.usesSlot();
         KeyQueue<T> queue = queues.get(key);
+        if (slot != null) {
+            slot.isExclusive = operation.usesSlot();
+            slot.busyKeys += queue == null ? 1 : 0;
+        }
         if (queue == null) {
             queue = new KeyQueue<>();
             queues.put(key, queue);
-            slot.busyKeys++;
         }
         // An operation never overtakes waiting ones, even if it could share the lock. That keeps the order.
-        if (!queue.waiting.isEmpty() || !queue.canAcquire(operation)) {
-            queue.waiting.add(operation);
+        if (queue.firstWaiting() != null || !queue.canAcquire(operation)) {
+            queue.waiting().add(operation);
             return false;
         }
         queue.acquire(operation);
@@ -141,7 +171,7 @@ final class KeyOrder<T extends KeyOrder.Operation> {
     Deque<T> waitingFor(T write) {
         Key key = write.key();
         KeyQueue<T> queue = key == null ? null : queues.get(key);
-        return queue == null ? new ArrayDeque<>(0) : queue.waiting;
+        return queue == null ? new ArrayDeque<>(0) : queue.waiting();
     }
 
     /// Removes a finished operation. Call [#startReady] afterwards to start the operations that waited for it.
@@ -159,16 +189,18 @@ final class KeyOrder<T extends KeyOrder.Operation> {
             return; // discardWaiting has removed the queue.
         }
         queue.release(operation);
-        T next = queue.waiting.peek();
+        T next = queue.firstWaiting();
         while (next != null && queue.canAcquire(next)) {
             queue.acquire(next);
             ready.add(next);
-            queue.waiting.poll();
-            next = queue.waiting.peek();
+            queue.waiting().poll();
+            next = queue.firstWaiting();
         }
         if (queue.isIdle()) {
             queues.remove(key);
-            leaveSlot(key.slot());
+            if (tracksSlots) {
+                leaveSlot(key.slot());
+            }
         }
     }
 
@@ -201,7 +233,7 @@ final class KeyOrder<T extends KeyOrder.Operation> {
     }
 
     private @Nullable T nextReady() {
-        if (inFlight >= inFlightMax) {
+        if (inFlight >= inFlightMax || ready.isEmpty()) {
             return null;
         }
         Iterator<T> candidates = ready.iterator();

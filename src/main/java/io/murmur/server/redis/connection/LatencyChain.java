@@ -1,6 +1,7 @@
 package io.murmur.server.redis.connection;
 
 import io.murmur.machine.trace.LatencyBreakdown;
+import io.murmur.machine.trace.OperationTrace;
 import io.murmur.machine.trace.RemoteCallReport;
 import io.murmur.machine.trace.Span;
 import java.util.ArrayList;
@@ -11,14 +12,11 @@ import org.jspecify.annotations.Nullable;
 /// list makes appending cheap, which matters because most lists are never read.
 ///
 /// @param previous the earlier operations; null if this is the first
-/// @param operation the leaderless operation; null for a request to a Raft or Paxos group
+/// @param trace the trace of a leaderless operation; null for a request to a Raft or Paxos group
 /// @param reversedSpans the spans of this operation, in reverse order
 /// @param endNanos the monotonic time at which the outcome was delivered
 record LatencyChain(
-        @Nullable LatencyChain previous,
-        @Nullable PendingOperation operation,
-        List<Span> reversedSpans,
-        long endNanos) {
+        @Nullable LatencyChain previous, @Nullable OperationTrace trace, List<Span> reversedSpans, long endNanos) {
 
     /// Returns the latency breakdown of this operation alone.
     LatencyBreakdown ownBreakdown() {
@@ -39,6 +37,6 @@ record LatencyChain(
 
     /// Returns one report for each request that the operation sent to another node.
     private List<RemoteCallReport> hops() {
-        return operation == null ? List.of() : operation.hops();
+        return trace == null ? List.of() : trace.hops();
     }
 }

@@ -450,7 +450,8 @@ final class PendingCommand implements Call {
 
     /// Records the latency of an operation whose outcome is about to be delivered.
     void recordOperationLatency(PendingOperation operation, List<Span> pathBackward, long nowNanos) {
-        LatencyChain lastLink = new LatencyChain(operation.previousLatencies(), operation, pathBackward, nowNanos);
+        LatencyChain lastLink =
+                new LatencyChain(operation.previousLatencies(), operation.trace(), pathBackward, nowNanos);
         latencyChain = lastLink;
         if (delays != null) {
             delays.add(new OperationDelays(operation.operation(), lastLink.ownBreakdown()));

@@ -6,7 +6,6 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.OperationTrace;
-import io.murmur.machine.trace.RemoteCallReport;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
 import java.util.ArrayList;
@@ -180,10 +179,10 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
         return path;
     }
 
-    /// Returns one report for each node that the coordinator sent a request to.
-    List<RemoteCallReport> hops() {
-        OperationTrace operationTrace = trace;
-        return operationTrace == null ? List.of() : operationTrace.hops();
+    /// Returns the coordinator's trace, or null if the operation has not reached a coordinator.
+    @Nullable
+    OperationTrace trace() {
+        return trace;
     }
 
     /// Returns the latencies of the command's earlier operations, or null if there are none.

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,17 +25,26 @@ public final class SlowLog {
     ///
     /// @param id a sequence number that restarts when the node starts
     /// @param wallMillis the wall-clock time of the reply
-    /// @param arguments the command name and its arguments. Long arguments are truncated, and so is a long list of
-    ///     arguments.
+    /// @param shown the request, without the bytes that are not shown
     /// @param client the address of the client
     /// @param clientName the name that the client has set; may be empty
     record Entry(
             long id,
             long wallMillis,
-            List<String> arguments,
+            Request shown,
             String client,
             String clientName,
-            LatencyBreakdown latency) {}
+            Supplier<LatencyBreakdown> breakdown) {
+        /// Returns the command name and its arguments. Long arguments are truncated, and so is a long list of
+        /// arguments.
+        List<String> arguments() {
+            return IntStream.range(0, shown.size()).mapToObj(shown::text).toList();
+        }
+
+        LatencyBreakdown latency() {
+            return breakdown.get();
+        }
+    }
 
     private static final Logger LOG = LoggerFactory.getLogger(SlowLog.class);
 
@@ -64,11 +75,13 @@ public final class SlowLog {
     }
 
     /// Adds a slow command, and logs it unless another one was logged within the last second.
-    public synchronized void add(Request request, Session session, LatencyBreakdown latency) {
+    ///
+    /// @param breakdown is called only if the entry is read. Under overload, nearly all entries are replaced before
+    /// that
+    public synchronized void add(Request request, Session session, Supplier<LatencyBreakdown> breakdown) {
         long now = clock.millis();
         lastId++;
-        Entry entry =
-                new Entry(lastId, now, truncatedArguments(request), session.remoteAddress(), session.name(), latency);
+        Entry entry = new Entry(lastId, now, truncated(request), session.remoteAddress(), session.name(), breakdown);
         entries.addFirst(entry);
         if (entries.size() > ENTRIES_MAX) {
             entries.removeLast();
@@ -80,6 +93,7 @@ public final class SlowLog {
             unloggedCount++;
             return;
         }
+        LatencyBreakdown latency = entry.latency();
         LOG.warn(
                 "Slow: {} took {} us: {}{}",
                 request.text(0),
@@ -88,6 +102,14 @@ public final class SlowLog {
                 unloggedCount == 0 ? "" : " (and " + unloggedCount + " more since the last such line: SLOWLOG GET)");
         lastLoggedMillis = now;
         unloggedCount = 0;
+    }
+
+    private static Request truncated(Request request) {
+        boolean isShort = request.size() <= ARGUMENTS_MAX;
+        for (int i = 0; isShort && i < request.size(); i++) {
+            isShort = request.bytesAt(i).length <= ARGUMENT_BYTES_MAX;
+        }
+        return isShort ? request : Request.ofWords(truncatedArguments(request));
     }
 
     private static List<String> truncatedArguments(Request request) {
