@@ -624,6 +624,11 @@ public enum Safeguard {
     /// A run of reads is dissolved before a later command of its connection is sent. Protects: the order of a
     /// connection.
     READ_RUN_PRECEDES_LATER,
+    /// A follower delivers the replies of a run only if no entry up to the leader's read index changes their keys.
+    /// Protects: linearizability.
+    FOLLOWER_RUN_CHECKS_LOG,
+    /// A read index includes the entries that early replies have named. Protects: linearizability.
+    READ_INDEX_COVERS_EARLY_REPLIES,
     /// A linearizable read waits for the earlier reads of its connection, unless one Raft group orders them all.
     /// Protects: the order of a connection.
     READ_FOLLOWS_OTHER_GROUPS,

@@ -47,6 +47,10 @@ final class Histogram {
 
     /// Records a duration, unless it is negative.
     void record(long nanos) {
+        record(nanos, 1);
+    }
+
+    void record(long nanos, int times) {
         if (nanos < 0) {
             return;
         }
@@ -54,11 +58,11 @@ final class Histogram {
         while (bucket < BOUNDS_NANOS.length && nanos > BOUNDS_NANOS[bucket]) {
             bucket++;
         }
-        buckets[bucket]++;
-        count++;
-        sumNanos += (double) nanos;
+        buckets[bucket] += times;
+        count += times;
+        sumNanos += (double) nanos * times;
         undatedMaxNanos = Math.max(undatedMaxNanos, nanos);
-        if (nanos > maxNanos[0] || count % DURATIONS_PER_CLOCK_READ == 0) {
+        if (nanos > maxNanos[0] || count % DURATIONS_PER_CLOCK_READ < times) {
             updateMaximum();
         }
     }

@@ -35,9 +35,9 @@ public final class LatencyMetrics {
             this.node = node;
         }
 
-        void add(long durationNanos) {
-            count.setOpaque(count.getPlain() + 1);
-            nanos.setOpaque(nanos.getPlain() + durationNanos);
+        void add(long durationNanos, int times) {
+            count.setOpaque(count.getPlain() + times);
+            nanos.setOpaque(nanos.getPlain() + durationNanos * times);
         }
     }
 
@@ -97,27 +97,32 @@ public final class LatencyMetrics {
 
     /// Records the critical path of an operation whose outcome has been delivered. The critical path is the
     /// sequence of spans that the client has actually waited for.
-    synchronized void record(OperationKind kind, List<Span> path) {
+    void record(OperationKind kind, List<Span> path) {
+        record(kind, path, 1);
+    }
+
+    /// Records `count` operations with the same path.
+    synchronized void record(OperationKind kind, List<Span> path, int count) {
         EnumMap<TimeKind, Histogram> histograms = kind.isWrite() ? writes : reads;
         long networkNanos = 0;
         long waitingNanos = 0;
         long processingNanos = 0;
         for (Span span : path) {
             long nanos = span.nanos();
-            totals(span).add(nanos);
+            totals(span).add(nanos, count);
             switch (span.stage().timeKind()) {
                 case NETWORK -> networkNanos += nanos;
                 case WAITING -> waitingNanos += nanos;
                 case PROCESSING -> processingNanos += nanos;
             }
         }
-        record(histograms, TimeKind.NETWORK, networkNanos);
-        record(histograms, TimeKind.WAITING, waitingNanos);
-        record(histograms, TimeKind.PROCESSING, processingNanos);
+        record(histograms, TimeKind.NETWORK, networkNanos, count);
+        record(histograms, TimeKind.WAITING, waitingNanos, count);
+        record(histograms, TimeKind.PROCESSING, processingNanos, count);
     }
 
-    private static void record(EnumMap<TimeKind, Histogram> histograms, TimeKind part, long nanos) {
-        Objects.requireNonNull(histograms.get(part)).record(nanos);
+    private static void record(EnumMap<TimeKind, Histogram> histograms, TimeKind part, long nanos, int count) {
+        Objects.requireNonNull(histograms.get(part)).record(nanos, count);
     }
 
     private StageTotals totals(Span span) {

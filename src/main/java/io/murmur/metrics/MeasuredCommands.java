@@ -15,13 +15,13 @@ public record MeasuredCommands(OperationMetrics metrics, LatencyMetrics latencie
     }
 
     @Override
-    public void recordEnd(boolean isRead, Outcome outcome, long nanos) {
-        metrics.recordEnd(kindOf(isRead), outcome, nanos);
+    public void recordEnd(boolean isRead, Outcome outcome, long nanos, int count) {
+        metrics.recordEnd(kindOf(isRead), outcome, nanos, count);
     }
 
     @Override
-    public void recordLatency(boolean isRead, List<Span> path) {
-        latencies.record(kindOf(isRead), path);
+    public void recordLatency(boolean isRead, List<Span> path, int count) {
+        latencies.record(kindOf(isRead), path, count);
     }
 
     private static OperationKind kindOf(boolean isRead) {

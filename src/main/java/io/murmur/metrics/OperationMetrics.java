@@ -80,15 +80,19 @@ public final class OperationMetrics {
     }
 
     /// Records that an operation has finished.
-    public synchronized void recordEnd(OperationKind kind, Outcome outcome, long durationNanos) {
-        inFlight.decrement();
+    public void recordEnd(OperationKind kind, Outcome outcome, long durationNanos) {
+        recordEnd(kind, outcome, durationNanos, 1);
+    }
+
+    synchronized void recordEnd(OperationKind kind, Outcome outcome, long durationNanos, int count) {
+        inFlight.add(-count);
         if (outcome instanceof Outcome.Failed(Failure failure)) {
-            getRequired(failureCounters, failure).increment();
+            getRequired(failureCounters, failure).increment(count);
             getRequired(failureTimes, kind)
                     .computeIfAbsent(resultOf(failure), _ -> new Histogram(System::nanoTime))
-                    .record(durationNanos);
+                    .record(durationNanos, count);
         } else {
-            getRequired(successTimes, kind).record(durationNanos);
+            getRequired(successTimes, kind).record(durationNanos, count);
         }
     }
 

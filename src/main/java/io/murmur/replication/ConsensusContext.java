@@ -217,6 +217,11 @@ public record ConsensusContext(
             }
 
             @Override
+            public boolean hasReadIndex() {
+                return features.has(Feature.READ_INDEX);
+            }
+
+            @Override
             public boolean hasQuorumShortcuts() {
                 return features.has(Feature.QUORUM_SHORTCUTS);
             }

@@ -33,6 +33,14 @@ public final class ClientCommands implements ShardClients {
 
         void onReply(Reply reply, Served served);
 
+        /// Like [#onReply], for a read of a run.
+        ///
+        /// @param nowNanos the current value of [System#nanoTime]
+        /// @param count how many reads with the same times this one stands for in the metrics. It may be 0
+        default void onRunReply(Reply reply, Served served, long nowNanos, int count) {
+            onReply(reply, served);
+        }
+
         /// Reports that the command has ended without a reply, for example after a timeout.
         ///
         /// @param mayHaveRun whether the command may have taken effect or may still take effect
@@ -285,6 +293,30 @@ public final class ClientCommands implements ShardClients {
     }
 
     @Override
+    public void onReplies(List<GroupRequest> reads, List<Reply> replies, Served served) {
+        long nowNanos = System.nanoTime();
+        int count = 0;
+        QueuedCommand next = find(reads.getFirst().id());
+        for (int i = 0; i < reads.size(); i++) {
+            QueuedCommand command = next;
+            next = i + 1 < reads.size() ? find(reads.get(i + 1).id()) : null;
+            if (command != null) {
+                count++;
+                // The reads of a pipeline share a reading of the clock, and so their deadline. The last one counts for
+                // all.
+                int counted = next != null && next.deadlineNanos() == command.deadlineNanos() ? 0 : count;
+                count -= counted;
+                complete(reads.get(i).id());
+                command.receiver().onRunReply(replies.get(i), served, nowNanos, counted);
+            }
+        }
+    }
+
+    private @Nullable QueuedCommand find(long id) {
+        return isRecent(id) ? started[indexOf(id)] : startedEarlier.get(id);
+    }
+
+    @Override
     public void onNoReply(long id, boolean mayHaveRun) {
         Receiver receiver = complete(id);
         if (receiver != null) {
@@ -294,7 +326,7 @@ public final class ClientCommands implements ShardClients {
 
     @Override
     public boolean isAwaited(long id) {
-        QueuedCommand command = isRecent(id) ? started[indexOf(id)] : startedEarlier.get(id);
+        QueuedCommand command = find(id);
         return command != null && command.receiver().isAwaited();
     }
 

@@ -179,24 +179,43 @@ public final class Shard implements AutoCloseable {
         }
     }
 
-    /// Splits a run into the pipelines of its connections, and passes each to the group's caller.
+    /// Splits a run into the pipelines of its connections, and passes each to the group's caller. Neighbours that have
+    /// only a few short reads are passed together.
     private void callGroup(GroupId group, CalledGroup calledGroup, List<GroupRequest> run, int timeoutMillis) {
         groups.keepTicking(calledGroup);
+        int firstShared = 0;
         int start = 0;
         for (int end = 1; end <= run.size(); end++) {
-            if (end == run.size() || run.get(end).connection() != run.get(start).connection()) {
-                callPipeline(group, calledGroup, run.subList(start, end), timeoutMillis);
-                start = end;
+            if (end < run.size() && run.get(end).connection() == run.get(start).connection()) {
+                continue;
             }
+            List<GroupRequest> pipeline = run.subList(start, end);
+            boolean areReads = pipeline.size() <= ReadRun.READS_MAX && ReadRun.areShortReads(pipeline);
+            boolean isShared = areReads && pipeline.size() < ReadRun.READS_MIN;
+            if (!isShared || end - firstShared > ReadRun.READS_MAX) {
+                callReads(calledGroup, run.subList(firstShared, start), timeoutMillis);
+                firstShared = isShared ? start : end;
+            }
+            if (!areReads) {
+                callPipeline(group, calledGroup, pipeline, timeoutMillis);
+            } else if (!isShared) {
+                callReads(calledGroup, pipeline, timeoutMillis);
+            }
+            start = end;
+        }
+        callReads(calledGroup, run.subList(firstShared, start), timeoutMillis);
+    }
+
+    private void callReads(CalledGroup calledGroup, List<GroupRequest> reads, int timeoutMillis) {
+        if (reads.size() >= ReadRun.READS_MIN) {
+            thread.guard(() -> calledGroup.callReads(reads, timeoutMillis));
+        } else {
+            reads.forEach(read -> thread.guard(() -> calledGroup.call(read, timeoutMillis)));
         }
     }
 
     /// Passes consecutive requests of one connection to the group's caller, which sends them to the leader or proposer.
     private void callPipeline(GroupId group, CalledGroup calledGroup, List<GroupRequest> pipeline, int timeoutMillis) {
-        if (ReadRun.accepts(pipeline)) {
-            thread.guard(() -> calledGroup.callReads(List.copyOf(pipeline), timeoutMillis));
-            return;
-        }
         for (GroupRequest request : pipeline) {
             if (request.operation() instanceof CrossGroup || disk.refuses(request.operation(), calledGroup.voters())) {
                 forward(group, request, timeoutMillis);

@@ -421,6 +421,8 @@ class ActiveReplicationSimulationTest {
                     LOCAL_READ_FOLLOWS_EARLIER,
                     READ_RUN_FOLLOWS_EARLIER,
                     READ_RUN_PRECEDES_LATER,
+                    FOLLOWER_RUN_CHECKS_LOG,
+                    READ_INDEX_COVERS_EARLY_REPLIES,
                     EVICT_NEWEST_ROW_ONLY,
                     EVICTION_SPARES_TRANSACTIONS,
                     COUNT_STORED_DATABASES,

@@ -174,6 +174,8 @@ public enum Feature {
 
     /// Raft entries carry checks of the rows that they are based on, and a majority can outvote a replica's rows.
     ROW_CHECKS(20),
+    /// A follower answers reads from its own rows, after it has asked the leader for a read index.
+    READ_INDEX(20),
 
     /// A gateway passes the pages of large collections on to the other replicas of its cluster.
     SPOOLS(20),

@@ -73,6 +73,9 @@ public final class GroupReplica {
     /// keys.
     private static final int FOLLOWER_LAG_MILLIS = 10_000;
 
+    /// The time that one step may spend on runs of reads. Further reads wait for their turn as ordinary commands.
+    private static final long READ_RUNS_NANOS_MAX = 10_000_000;
+
     private final RaftReplica raft;
     private final Engine engine;
     private final Rows rows;
@@ -475,9 +478,14 @@ public final class GroupReplica {
         }
     }
 
-    /// Executes a run of reads if this replica is the leader, see [LeaderTerm#executeRun].
+    /// Executes a run of reads, see [LeaderTerm#executeRun] and [LocalReplica#executeRun].
     public boolean executeRun(ReadRun run, GroupStep step) {
-        return leaderTerm != null && raft.isLeader() && leaderTerm.executeRun(run, step);
+        if (step.runningNanos() - step.now().nanos() > READ_RUNS_NANOS_MAX) {
+            return false;
+        }
+        return raft.isLeader()
+                ? leaderTerm != null && leaderTerm.executeRun(run, step)
+                : local.executeRun(run, step.now(), step::runningNanos);
     }
 
     /// Handles a caller's report that the leader has been silent. Probes the leader or starts an election, and

@@ -143,6 +143,11 @@ public interface CommandEnvironment {
         return false;
     }
 
+    /// Returns whether all nodes can tell a follower their read index.
+    default boolean hasReadIndex() {
+        return false;
+    }
+
     /// Records that a replica has applied or skipped a patch of a row.
     default void recordPatch(boolean isApplied) {}
 

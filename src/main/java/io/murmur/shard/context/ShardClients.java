@@ -1,8 +1,10 @@
 package io.murmur.shard.context;
 
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.engine.RoomCheck;
 import io.murmur.resp.Reply;
+import java.util.List;
 
 /// Receives the outcome of each request that was passed to `Shard.call`.
 public interface ShardClients {
@@ -10,6 +12,13 @@ public interface ShardClients {
     Reply DISK_FULL = RoomCheck.DISK_FULL;
 
     void onReply(long id, Reply reply, Served served);
+
+    /// Delivers the replies to a run of short reads, which share their times.
+    default void onReplies(List<GroupRequest> reads, List<Reply> replies, Served served) {
+        for (int i = 0; i < reads.size(); i++) {
+            onReply(reads.get(i).id(), replies.get(i), served);
+        }
+    }
 
     /// Reports that a request has ended without a reply, because it timed out or no majority was reachable.
     ///

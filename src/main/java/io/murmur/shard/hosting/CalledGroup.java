@@ -3,9 +3,11 @@ package io.murmur.shard.hosting;
 import io.murmur.consensus.group.caller.CallerStep;
 import io.murmur.consensus.group.caller.Departure;
 import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.ReadBasis;
 import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.caller.Requester;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.local.LocalReplica;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.raft.Witness;
@@ -141,6 +143,18 @@ public final class CalledGroup implements CallerStep, Ticking {
             batch.recordShortTurn();
         }
         return isExecuted;
+    }
+
+    @Override
+    public boolean isUnchangedUpTo(long index, ReadBasis basis) {
+        HostedGroup replica = localReplica.get();
+        LocalReplica local = replica == null ? null : replica.localReplica();
+        return local != null && local.isUnchangedUpTo(index, basis);
+    }
+
+    @Override
+    public void answerAll(List<GroupRequest> requests, List<Reply> replies, Served served) {
+        clients.onReplies(requests, replies, served);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
 import io.murmur.shard.context.ShardClients;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -84,6 +85,12 @@ public final class HostedLocalReads implements LocalReadHost, ShardClients, Tick
         if (!LocalReads.isOwnRequest(id)) {
             clients.onReply(id, reply, served);
         }
+    }
+
+    /// The reads of a run belong to no session.
+    @Override
+    public void onReplies(List<GroupRequest> run, List<Reply> replies, Served served) {
+        clients.onReplies(run, replies, served);
     }
 
     @Override

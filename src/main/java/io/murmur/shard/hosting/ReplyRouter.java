@@ -1,9 +1,11 @@
 package io.murmur.shard.hosting;
 
 import io.murmur.consensus.commit.Coordinator;
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.resp.Reply;
 import io.murmur.shard.context.ShardClients;
+import java.util.List;
 
 /// Passes each reply of a group to the sender of the request. The sender is a client of this node, unless the request
 /// is a step of a transaction across groups. Used only on the shard's thread.
@@ -15,6 +17,12 @@ record ReplyRouter(ShardClients clients, ShardClients transactions) implements S
     @Override
     public void onReply(long id, Reply reply, Served served) {
         senderOf(id).onReply(id, reply, served);
+    }
+
+    /// Only clients send runs.
+    @Override
+    public void onReplies(List<GroupRequest> run, List<Reply> replies, Served served) {
+        clients.onReplies(run, replies, served);
     }
 
     @Override

@@ -168,10 +168,14 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
         return () -> !log.isLeader() || log.commitIndex() >= Math.min(index, log.lastIndex());
     }
 
-    /// A leader whose majority is far away takes no runs. A run that is dissolved waits for a second confirmation,
-    /// which would cost much more there than runs save.
+    /// A replica takes no runs if their confirmation comes from far away. A run that is dissolved waits for a second
+    /// one, which would cost much more there than runs save.
     @Override
     public boolean executeRun(ReadRun run) {
+        NodeId leader = replica.log().leader();
+        if (!replica.isLeader()) {
+            return leader != null && !replica.log().isFar(leader, this) && replica.executeRun(run, this);
+        }
         List<NodeId> voters = view.votersOf(id());
         int nearCount = 0;
         for (NodeId voter : voters) {

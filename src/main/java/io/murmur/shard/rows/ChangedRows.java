@@ -115,7 +115,8 @@ final class ChangedRows implements StoredRows.ChangeSource {
     }
 
     private ChangedKeys keysOf(Key key) {
-        return databases.computeIfAbsent(key.database(), _ -> cache.newChangedKeys());
+        ChangedKeys keys = databases.get(key.database());
+        return keys != null ? keys : databases.computeIfAbsent(key.database(), _ -> cache.newChangedKeys());
     }
 
     /// Returns the address of a key's change, or [RowCache#NONE] if the key has not changed.

@@ -2,6 +2,7 @@ package io.murmur.shard.rows;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.Varints;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
@@ -10,6 +11,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Objects;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// A block of memory outside the heap, to which the entries of the [RowCache] are appended. Only the shard's thread
@@ -305,6 +307,24 @@ final class Chunk {
         BytesReader in = new BytesReader(buffer, 0, length);
         long index = in.varint();
         return new Row(Item.readFrom(in), index);
+    }
+
+    /// Returns the [checksum][Row#checksumOf] of an entry's row without decoding it.
+    ///
+    /// @param buffer scratch space of the size of the largest entry
+    int checksumAt(long address, byte[] buffer, CRC32C checksum) {
+        int length = rowLengthAt(address);
+        if (length == 0) {
+            return Row.ABSENT_CHECKSUM;
+        }
+        // The header leaves room for the index, which takes eight bytes in the checksum.
+        bytes.get(rowOffsetOf(offsetIn(address)), buffer, Long.BYTES, length);
+        long index = Varints.read(buffer, Long.BYTES);
+        int start = Varints.sizeOf(index);
+        LONGS.set(buffer, start, ByteOrder.nativeOrder() == ByteOrder.BIG_ENDIAN ? index : Long.reverseBytes(index));
+        checksum.reset();
+        checksum.update(buffer, start, Long.BYTES + length - start);
+        return (int) checksum.getValue();
     }
 
     /// Replaces the contents of `out` with the encoding of a row.

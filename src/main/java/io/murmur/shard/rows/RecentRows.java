@@ -1,5 +1,6 @@
 package io.murmur.shard.rows;
 
+import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.rows.KeyedRow;
@@ -143,6 +144,12 @@ public final class RecentRows implements Rows {
     @Override
     public @Nullable Row findInMemory(Key key) {
         return find(key, true, false);
+    }
+
+    @Override
+    public int checksumInMemory(Key key, BytesWriter scratch) {
+        long address = cache.search(owner, key);
+        return address == RowCache.NONE ? Rows.super.checksumInMemory(key, scratch) : cache.checksumAt(address);
     }
 
     @Override

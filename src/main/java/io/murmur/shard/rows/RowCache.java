@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// A write-back cache of rows outside the heap, shared by all groups of a shard. Used on the shard's thread.
@@ -80,6 +81,7 @@ public final class RowCache implements AutoCloseable {
     private final long dirtyBytesMax;
     private final BytesWriter encodedRow = new BytesWriter(256);
     private final byte[] buffer;
+    private final CRC32C checksum = new CRC32C();
     private final ArrayDeque<long[]> blockPool = new ArrayDeque<>();
     private final AtomicLong incomingBytes = new AtomicLong();
 
@@ -142,6 +144,13 @@ public final class RowCache implements AutoCloseable {
         Chunk chunk = chunks.of(address);
         chunk.markUsed(address);
         return chunk.rowAt(address, buffer);
+    }
+
+    /// Like [#use], but returns only the [checksum][Row#checksumOf] of the row.
+    int checksumAt(long address) {
+        Chunk chunk = chunks.of(address);
+        chunk.markUsed(address);
+        return chunk.checksumAt(address, buffer, checksum);
     }
 
     /// Returns the chunk of an address. May be called from any thread while that chunk is held.

@@ -4,44 +4,31 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.consensus.group.caller.CallerSettings;
-import io.murmur.consensus.group.caller.CallerStep;
-import io.murmur.consensus.group.caller.GroupCaller;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.consensus.group.state.Caller;
-import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Key;
-import io.murmur.machine.Message;
-import io.murmur.machine.NodeId;
-import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A real caller on the node of a real leader. The test decides when commands reach the leader.
 final class ReadRunsTest {
-    private static final int TIMEOUT_MILLIS = 1_000;
-    private static final long MILLI_NANOS = 1_000_000;
-    private static final long SECOND_NANOS = 1_000_000_000;
+
     private static final Reply OLD = Reply.bulk("old");
     private static final Reply NEW = Reply.bulk("new");
 
     @Test
     void answersARunOnlyAfterTheLeaderIsConfirmed() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
 
         node.read("k", "missing", "k", "k");
         node.deliverReplies();
@@ -55,7 +42,7 @@ final class ReadRunsTest {
 
     @Test
     void runWaitsForTheCommitOfWhatItHasRead() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
         node.leader.submit(50, 1, "SET", "k", "new");
 
         node.read("k", "k", "k", "k");
@@ -70,10 +57,9 @@ final class ReadRunsTest {
     }
 
     @Test
-    void timesEachReadOfARun() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
-        node.leader.nanosPerLook = 1_000;
-
+    void givesEachReadOfARunTheMeanTime() {
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
+        node.leader.nanosPerLook = 4_000;
         node.read("k", "k", "k", "k");
         node.leader.nanosPerLook = 0;
         node.leader.nanos += 500_000;
@@ -89,7 +75,7 @@ final class ReadRunsTest {
 
     @Test
     void dissolvedRunChargesStalledFollowersToTheMajority() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
 
         node.read("k", "k", "k", "k");
         node.passMillis(200);
@@ -102,7 +88,7 @@ final class ReadRunsTest {
 
     @Test
     void dissolvedRunChargesABlockedShardToTheQueue() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
 
         node.read("k", "k", "k", "k");
         node.passMillis(20);
@@ -114,22 +100,22 @@ final class ReadRunsTest {
         assertTimesOfDissolvedRun(node, 280, 20);
     }
 
-    private static void assertTimesOfDissolvedRun(LeaderNode node, long queuedMillis, long majorityMillis) {
+    private static void assertTimesOfDissolvedRun(RunCaller node, long queuedMillis, long majorityMillis) {
         assertEquals(4, node.submitCount);
         assertEquals(4, node.times.size());
         for (Served served : node.times) {
-            assertEquals(queuedMillis * MILLI_NANOS, served.queuedNanos());
-            assertEquals(majorityMillis * MILLI_NANOS, served.majorityNanos());
+            assertEquals(queuedMillis * RunCaller.MILLI_NANOS, served.queuedNanos());
+            assertEquals(majorityMillis * RunCaller.MILLI_NANOS, served.majorityNanos());
         }
     }
 
     @Test
     void timeoutOfADissolvedRunCountsFromItsStart() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
 
         node.read("k", "k", "k", "k");
         node.passMillis(200);
-        node.passMillis(TIMEOUT_MILLIS - 201);
+        node.passMillis(RunCaller.TIMEOUT_MILLIS - 201);
         assertEquals(List.of(), node.abandoned);
         node.passMillis(1);
 
@@ -137,8 +123,32 @@ final class ReadRunsTest {
     }
 
     @Test
+    void formsOneRunOfSeveralConnections() {
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
+        node.readOnSeveralConnections("GET", "k", "missing", "k", "k");
+        node.settle();
+        assertEquals(List.of(OLD, Replies.NULL, OLD, OLD), node.replies());
+        assertEquals(0, node.submitCount);
+    }
+
+    @Test
+    void noConnectionWaitsForTheSyncThatAnotherHasRead() {
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
+        node.leader.submit(50, 1, "SET", "k", "new");
+        node.readOnSeveralConnections("GET", "k", "a", "b", "c");
+        node.deliverCommands();
+        // The follower confirms the leader, but neither has synced the entry.
+        node.leader.deliver(node.all.get(1));
+        node.all.get(1).deliver(node.leader);
+        node.deliverReplies();
+        assertEquals(Collections.nCopies(3, Replies.NULL), node.replies());
+        node.settle();
+        assertEquals(NEW, node.replies().getFirst());
+    }
+
+    @Test
     void sendsOrdinaryCommandsIfARowIsOnDisk() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
         node.leader.onDisk.add(Key.of("k"));
 
         node.read("missing", "missing", "k", "missing");
@@ -152,7 +162,7 @@ final class ReadRunsTest {
 
     @Test
     void logsTheDeletionOfAnExpiredKey() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
         node.leader.ask(new GroupOperation.Command(Request.of("PEXPIRE", "k", "10")), node.all);
         node.leader.wallMillis += 20;
 
@@ -165,7 +175,7 @@ final class ReadRunsTest {
 
     @Test
     void sendsOrdinaryCommandsIfTheRepliesAreLarge() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
         String large = "x".repeat(50_000);
         node.leader.ask(new GroupOperation.Command(Request.of("SET", "k", large)), node.all);
 
@@ -178,7 +188,7 @@ final class ReadRunsTest {
 
     @Test
     void deposedLeaderDeliversNoRepliesOfARun() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
         node.all.get(1).lead(node.all.get(2));
 
         node.read("k", "k", "k", "k");
@@ -192,7 +202,7 @@ final class ReadRunsTest {
 
     @Test
     void unconfirmedRunTimesOutLikeOrdinaryCommands() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
 
         node.read("k", "k", "k", "k");
         node.passSeconds(3);
@@ -207,7 +217,7 @@ final class ReadRunsTest {
     }
 
     private static Reply readAfterOpenWrite(Safeguards safeguards) {
-        LeaderNode node = new LeaderNode(safeguards);
+        RunCaller node = new RunCaller(safeguards, 0);
         node.write();
         node.read("k", "k", "k", "k");
         node.settle();
@@ -216,7 +226,7 @@ final class ReadRunsTest {
 
     @Test
     void readsAreLoggedAfterATimeout() {
-        LeaderNode node = new LeaderNode(Safeguards.ALL);
+        RunCaller node = new RunCaller(Safeguards.ALL, 0);
         node.write();
         node.passSeconds(2);
         assertEquals(List.of(1L), node.abandoned);
@@ -235,137 +245,23 @@ final class ReadRunsTest {
 
     /// The confirmation of the run is late, so that the run is dissolved after the write was sent.
     private static Reply readBeforeWrite(Safeguards safeguards) {
-        LeaderNode node = new LeaderNode(safeguards);
+        RunCaller node = new RunCaller(safeguards, 0);
         node.read("k", "k", "k", "k");
         node.write();
-        node.leader.nanos += SECOND_NANOS / 2;
+        node.leader.nanos += RunCaller.SECOND_NANOS / 2;
         node.caller.tick(node);
         node.settle();
         return node.replies().getFirst();
     }
 
     @Test
-    void acceptsOnlyPipelinesOfShortReads() {
-        assertTrue(ReadRun.accepts(pipelineOf(4, "get")));
-        assertFalse(ReadRun.accepts(pipelineOf(3, "GET")));
-        assertFalse(ReadRun.accepts(pipelineOf(257, "GET")));
-        assertFalse(ReadRun.accepts(pipelineOf(4, "HGETALL")));
-        assertFalse(ReadRun.accepts(pipelineOf(4, "GETDEL")));
+    void acceptsOnlyShortReads() {
+        assertTrue(ReadRun.areShortReads(pipelineOf("get")));
+        assertFalse(ReadRun.areShortReads(pipelineOf("HGETALL")));
+        assertFalse(ReadRun.areShortReads(pipelineOf("GETDEL")));
     }
 
-    private static List<GroupRequest> pipelineOf(int count, String name) {
-        return Collections.nCopies(count, new GroupRequest(1, 1, 0, new GroupOperation.Command(Request.of(name, "k"))));
-    }
-
-    /// The leader's node with one connection. The key `k` has the value `old`.
-    private static final class LeaderNode implements CallerStep {
-        private final List<TestGroup> all = TestGroup.three(Safeguards.ALL);
-        private final TestGroup leader = all.getFirst();
-        private final GroupCaller caller;
-        private final List<Submit> submits = new ArrayList<>();
-        private final Map<Long, Reply> replies = new TreeMap<>();
-        private final List<Served> times = new ArrayList<>();
-        private final List<Long> abandoned = new ArrayList<>();
-        private int submitCount;
-        private long lastId;
-
-        LeaderNode(Safeguards safeguards) {
-            leader.lead(all.get(1), all.get(2));
-            leader.ask(new GroupOperation.Command(Request.of("SET", "k", "old")), all);
-            List<NodeId> members = all.stream().map(replica -> replica.node).toList();
-            caller = new GroupCaller(new Caller(leader.node, 1), members, new CallerSettings(10, 5_000, safeguards));
-        }
-
-        void read(String... keys) {
-            caller.submitReads(Stream.of(keys).map(key -> requestOf("GET", key)).toList(), TIMEOUT_MILLIS, this);
-            leader.endBatch();
-        }
-
-        void write() {
-            caller.submit(requestOf("SET", "k", "new"), TIMEOUT_MILLIS, this);
-        }
-
-        private GroupRequest requestOf(String... command) {
-            return new GroupRequest(++lastId, 1, 0, new GroupOperation.Command(Request.of(command)));
-        }
-
-        void passSeconds(int seconds) {
-            for (int i = 0; i < seconds; i++) {
-                leader.nanos += SECOND_NANOS;
-                caller.tick(this);
-            }
-        }
-
-        void passMillis(int millis) {
-            leader.nanos += millis * MILLI_NANOS;
-            caller.tick(this);
-        }
-
-        void deliverCommands() {
-            submits.forEach(leader::submit);
-            submits.clear();
-        }
-
-        void settle() {
-            deliverCommands();
-            TestGroup.settle(all.toArray(TestGroup[]::new));
-            deliverReplies();
-        }
-
-        void deliverReplies() {
-            leader.takeReplies(leader.node).forEach(reply -> caller.receive(leader.node, reply, this));
-        }
-
-        /// Returns the replies in the order of their requests.
-        List<Reply> replies() {
-            return List.copyOf(replies.values());
-        }
-
-        @Override
-        public boolean executeLocally(ReadRun run) {
-            return leader.executeRun(run);
-        }
-
-        @Override
-        public NodeId knownLeader() {
-            return leader.node;
-        }
-
-        @Override
-        public Now now() {
-            return leader.now();
-        }
-
-        @Override
-        public boolean isReachable(NodeId node) {
-            return true;
-        }
-
-        @Override
-        public void send(NodeId to, Message message) {
-            if (message instanceof Submit submit) {
-                submits.add(submit);
-                submitCount++;
-            }
-        }
-
-        @Override
-        public void answer(long id, Reply reply, Served served) {
-            replies.put(id, reply);
-            times.add(served);
-        }
-
-        @Override
-        public void giveUp(long id, boolean mayHaveRun) {
-            abandoned.add(id);
-        }
-
-        @Override
-        public boolean isAwaited(long id) {
-            return true;
-        }
-
-        @Override
-        public void deliver(Notice notice) {}
+    private static List<GroupRequest> pipelineOf(String name) {
+        return List.of(new GroupRequest(1, 1, 0, new GroupOperation.Command(Request.of(name, "k"))));
     }
 }

@@ -81,6 +81,7 @@ public final class TestGroup implements GroupStep {
     final TreeSet<NodeId> busy = new TreeSet<>();
     long roundTripNanos;
     boolean hasQuorumShortcuts = true;
+    boolean hasReadIndex = true;
 
     @Nullable
     FeedSettings feed;
@@ -144,6 +145,21 @@ public final class TestGroup implements GroupStep {
         @Override
         public boolean hasQuorumShortcuts() {
             return hasQuorumShortcuts;
+        }
+
+        @Override
+        public boolean reportsLogIndex() {
+            return true;
+        }
+
+        @Override
+        public boolean hasTransactionTime() {
+            return true;
+        }
+
+        @Override
+        public boolean hasReadIndex() {
+            return hasReadIndex;
         }
 
         @Override

@@ -44,6 +44,7 @@ final class RaftNetwork {
     private final long[][] distanceNanos;
 
     private Links links;
+    private int seeminglyFar = -1;
     private boolean hasFaults = true;
 
     RaftNetwork(World world, RaftOptions options, long seed) {
@@ -76,9 +77,15 @@ final class RaftNetwork {
         }
     }
 
+    /// Lets the links of one node seem far, so that it gets early replies although the others are near their leader.
+    void reportAsFar(int place) {
+        seeminglyFar = place;
+    }
+
     /// Returns the round trip time that a node has measured for a link.
     long roundTripNanos(int from, int to) {
-        return from == to || links == Links.NEAR ? 0 : World.MILLI + 2 * distanceNanos[from][to];
+        boolean isNear = links == Links.NEAR && from != seeminglyFar && to != seeminglyFar;
+        return from == to || isNear ? 0 : World.MILLI + 2 * distanceNanos[from][to];
     }
 
     /// Returns whether the nodes are so far apart that the preferred leaders would change.

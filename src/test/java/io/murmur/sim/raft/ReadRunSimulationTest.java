@@ -11,8 +11,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// Pipelines of reads that a local leader executes as runs are linearizable, and keep the order of their connection,
+/// Reads that a local leader or follower executes as runs are linearizable, and keep the order of their connection,
 /// under faults and moves.
 @Execution(ExecutionMode.CONCURRENT)
 final class ReadRunSimulationTest {
@@ -30,9 +32,10 @@ final class ReadRunSimulationTest {
     }
 
     @Full
-    @Test
-    void detectsARunThatOvertakesAWrite() {
-        Safeguards safeguards = Safeguards.without(Safeguard.READ_RUN_FOLLOWS_EARLIER);
+    @ParameterizedTest
+    @EnumSource(names = {"READ_RUN_FOLLOWS_EARLIER", "FOLLOWER_RUN_CHECKS_LOG"})
+    void detectsAMissingRule(Safeguard rule) {
+        Safeguards safeguards = Safeguards.without(rule);
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
                 .anyMatch(seed -> !ShardSimulation.runWithReadRuns(seed, safeguards)
                         .violations()

@@ -17,14 +17,15 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Clients of a [ShardSimulation] that send pipelines of reads, which a local leader executes as runs. Some pipelines
-/// follow an increment or are followed by one, without waiting for replies.
+/// Clients of a [ShardSimulation] that send pipelines of reads, which the local leader or follower executes as runs.
+/// Some pipelines follow an increment or are followed by one, without waiting for replies. Other runs have one read
+/// of the client, and one of each of several new connections.
 ///
 /// [SessionChecker] judges the replies. Each connection counts as a session, and each read has the smallest possible
 /// bound, so it must see everything that any client had seen before it began.
 final class ReadRunWorkload {
     static final String ACCESSES = "judged uses of counters";
-    static final String RUNS = "pipelines that a local leader executed at once";
+    static final String RUNS = "pipelines that a local replica executed at once";
 
     private static final int PIPELINE_READS = 4;
     private static final int TIMEOUT_MILLIS = 1_000;
@@ -132,8 +133,13 @@ final class ReadRunWorkload {
             }
             boolean isIncrement = random.nextInt(3) == 0;
             List<GroupRequest> pipeline = new ArrayList<>();
+            boolean isShared = random.nextBoolean();
             for (int i = 0; i < (isIncrement ? 1 : PIPELINE_READS); i++) {
-                pipeline.add(newRequest(isIncrement));
+                boolean isOwn = i == 0 || !isShared;
+                pipeline.add(newRequest(
+                        isIncrement,
+                        isOwn ? connection : simulation.workloadOf(group).nextNumber(),
+                        isOwn ? session : ++sessionCount));
             }
             node.onShard(shard -> {
                 long executedBefore = simulation.executedCommands;
@@ -142,10 +148,10 @@ final class ReadRunWorkload {
             });
         }
 
-        private GroupRequest newRequest(boolean isIncrement) {
+        private GroupRequest newRequest(boolean isIncrement, long sender, int ownSession) {
             RaftWorkload workload = simulation.workloadOf(group);
             long id = workload.nextNumber();
-            int ownSession = session;
+
             long startNanos = world.nanos();
             List<Access> accesses = new ArrayList<>();
             history.add(accesses);
@@ -167,7 +173,7 @@ final class ReadRunWorkload {
                 }
             });
             Request command = Request.of(isIncrement ? "INCR" : "GET", key);
-            return new GroupRequest(id, connection, 0, new GroupOperation.Command(command));
+            return new GroupRequest(id, sender, 0, new GroupOperation.Command(command));
         }
     }
 }

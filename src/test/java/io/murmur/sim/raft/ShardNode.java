@@ -453,6 +453,11 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             }
 
             @Override
+            public boolean hasReadIndex() {
+                return true;
+            }
+
+            @Override
             public void recordPatch(boolean isApplied) {
                 simulation.verdicts.add(isApplied ? PatchWorkload.APPLIED : PatchWorkload.SKIPPED, 1);
             }

@@ -283,6 +283,9 @@ final class ShardSimulation {
                 new ShardSimulation(seed, safeguards, seed % 4 == 3 ? CommitProtocol.THREE_PHASE : null, false);
         // A leader with a far majority takes no runs.
         simulation.network.makeNear();
+        if (seed % 2 == 1) {
+            simulation.network.reportAsFar(simulation.members.size() - 1);
+        }
         simulation.readRuns = new ReadRunWorkload(simulation);
         return simulation.run("ReadRunSimulationTest");
     }

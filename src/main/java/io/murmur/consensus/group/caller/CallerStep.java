@@ -8,6 +8,7 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The environment of a [Requester] such as [GroupCaller] during one step, that is, while it handles one input. It
@@ -46,6 +47,13 @@ public interface CallerStep {
     /// Delivers the reply to the client's request with this id.
     void answer(long id, Reply reply, Served served);
 
+    /// Delivers the replies of a run, which share their times.
+    default void answerAll(List<GroupRequest> requests, List<Reply> replies, Served served) {
+        for (int i = 0; i < requests.size(); i++) {
+            answer(requests.get(i).id(), replies.get(i), served);
+        }
+    }
+
     /// Reports that the request with this id got no reply in time.
     ///
     /// @param mayHaveRun whether the request may have taken effect, or may still take effect
@@ -74,11 +82,16 @@ public interface CallerStep {
         return null;
     }
 
-    /// Offers a run to this node's replica of the group. If that replica leads and has executed the run, it later
-    /// replies to the run's id as to a single read.
+    /// Offers a run to this node's replica of the group. A leader that has executed the run later replies to its id as
+    /// to a single read. A follower sets its [ReadBasis] instead.
     ///
     /// @return whether the run has been executed
     default boolean executeLocally(ReadRun run) {
+        return false;
+    }
+
+    /// Returns whether this node's follower can tell that the committed entries up to `index` change no row of `basis`.
+    default boolean isUnchangedUpTo(long index, ReadBasis basis) {
         return false;
     }
 }

@@ -10,7 +10,7 @@ import io.murmur.machine.NodeId;
 /// happened when the ordinary command has its reply, the run was waiting for the majority all the time.
 final class DissolvedRun {
     final long number;
-    final int timeoutMillis;
+
     final long submittedNanos;
     private final NodeId leader;
     private final long waitedNanos;
@@ -20,7 +20,7 @@ final class DissolvedRun {
 
     DissolvedRun(ReadRun run, long nowNanos) {
         this.number = run.id().number();
-        this.timeoutMillis = run.timeoutMillis;
+
         this.submittedNanos = run.submittedNanos;
         this.leader = run.id().caller().node();
         this.waitedNanos = nowNanos - submittedNanos;

@@ -16,6 +16,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// resent too. Any replies that these later commands already have are discarded, because they may have been executed
 /// before the resent command.
 ///
-/// A pipeline of short reads needs no numbers if this node leads the group, see [ReadRuns].
+/// Short reads that arrive together need no numbers if this node has a replica, see [ReadRuns].
 ///
 /// ## Timeouts
 ///
@@ -128,7 +129,7 @@ public final class GroupCaller implements Requester {
     private final LookupTable<Long, OpenCommand> lastOfConnection = new LookupTable<>();
     private final BlockedCalls blockedCalls;
     private final ReadRuns readRuns =
-            new ReadRuns((request, run, step) -> open(request, null, run.timeoutMillis, run, step));
+            new ReadRuns((request, timeoutMillis, run, step) -> open(request, null, timeoutMillis, run, step));
 
     /// The most recent entries whose notices were delivered to subscribers.
     private final TreeSet<EntryId> announcedEntries =
@@ -206,17 +207,32 @@ public final class GroupCaller implements Requester {
 
     @Override
     public void submitReads(List<GroupRequest> reads, int timeoutMillis, CallerStep step) {
-        long connection = reads.getFirst().connection();
-        dissolveRunOf(connection, step);
-        // An open command of the connection, or one that has timed out, could take effect after the run.
-        boolean mayOvertake = lastOfConnection.contains(connection) || mustLogThrough != 0;
-        if (self.node().equals(step.knownLeader())
-                && !(mayOvertake && settings.safeguards().has(Safeguard.READ_RUN_FOLLOWS_EARLIER))) {
-            recordProgressIfIdle(step);
-            readRuns.begin(self, reads, timeoutMillis, step);
-        } else {
-            reads.forEach(read -> begin(read, null, timeoutMillis, step));
+        List<GroupRequest> run = new ArrayList<>(reads.size());
+        for (int i = 0; i < reads.size(); i++) {
+            if (i == 0 || reads.get(i).connection() != reads.get(i - 1).connection()) {
+                dissolveRunOf(reads.get(i).connection(), step);
+            }
         }
+        for (GroupRequest read : reads) {
+            if (mayOvertake(read)) {
+                begin(read, null, timeoutMillis, step);
+            } else {
+                run.add(read);
+            }
+        }
+        NodeId leader = step.knownLeader();
+        if (leader != null && readRuns.admits(run, leader.equals(self.node()), step)) {
+            recordProgressIfIdle(step);
+            readRuns.begin(self, run, timeoutMillis, step);
+        } else {
+            run.forEach(read -> begin(read, null, timeoutMillis, step));
+        }
+    }
+
+    /// Returns whether an open command of the connection, or one that has timed out, could take effect after a run.
+    private boolean mayOvertake(GroupRequest read) {
+        return (mustLogThrough != 0 || (!openCommands.isEmpty() && lastOfConnection.contains(read.connection())))
+                && settings.safeguards().has(Safeguard.READ_RUN_FOLLOWS_EARLIER);
     }
 
     private void dissolveRunOf(long connection, CallerStep step) {
@@ -483,6 +499,8 @@ public final class GroupCaller implements Requester {
                     : lastLargeReplyNumber;
             if (command.waiter != null) {
                 blockedCalls.onReply(command.request.id(), command.reply, command.served, command.mayHaveRun, step);
+            } else if (ReadRuns.asksForReadIndex(command.request)) {
+                readRuns.onReadIndex(command.request, command.reply, command.served, step);
             } else if (command.request.id() != RELEASE.id()) {
                 step.answer(command.request.id(), command.reply, command.served);
             }
@@ -605,7 +623,7 @@ public final class GroupCaller implements Requester {
     /// @return the next command of the same connection, or null
     private @Nullable OpenCommand abandon(OpenCommand command, CallerStep step) {
         blockedCalls.remove(command.request.id());
-        if (command.request.id() != RELEASE.id()) {
+        if (command.request.id() != RELEASE.id() && !ReadRuns.asksForReadIndex(command.request)) {
             boolean mayHaveRun = command.mayHaveRun || command.isSent;
             // The abandoned command may still be in flight. Logging the next commands makes the leader reject it.
             mustLogThrough = mayHaveRun ? openCommands.nextNumber() - 1 : mustLogThrough;

@@ -1,6 +1,5 @@
 package io.murmur.consensus.group.caller;
 
-import io.murmur.consensus.group.message.GroupMessage.Answered;
 import io.murmur.consensus.group.message.GroupMessage.AttemptId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.Engine;
@@ -12,23 +11,26 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A pipeline of short reads that the leader on the client's own node executes as one unit. It holds their replies
-/// until the leader is confirmed. [ReadRuns] explains the rules. Used only on the shard's thread.
+/// Short reads that the replica on their own node executes as one unit. It holds their replies until the leader has
+/// confirmed them. [ReadRuns] explains the rules. Used only on the shard's thread.
 public final class ReadRun {
 
     /// Fewer reads save too little to risk executing them twice.
-    static final int READS_MIN = 4;
+    public static final int READS_MIN = 4;
 
-    static final int READS_MAX = 256;
+    public static final int READS_MAX = 256;
     static final long REPLY_BYTES_MAX = 128 << 10;
 
     /// The longest execution. A longer pipeline has to take turns with other connections.
     static final long RUN_NANOS_MAX = 2_000_000;
+
+    private static final int READS_PER_CLOCK_READ = 16;
 
     private static final long REQUEST_BYTES_MAX = 1 << 10;
 
@@ -58,8 +60,12 @@ public final class ReadRun {
 
     private final AttemptId id;
     private final Reply[] replies;
-    private final long[] ranNanos;
+    private long ranNanos;
     private long replyBytes;
+
+    /// Null unless a follower has executed the run.
+    private @Nullable ReadBasis basis;
+
     private @Nullable Lookups lookups;
 
     ReadRun(AttemptId id, List<GroupRequest> requests, int timeoutMillis, long submittedNanos, Departure departure) {
@@ -69,7 +75,6 @@ public final class ReadRun {
         this.submittedNanos = submittedNanos;
         this.departure = departure;
         this.replies = new Reply[requests.size()];
-        this.ranNanos = new long[requests.size()];
     }
 
     private static NameTable<Boolean> tableOf(List<String> names) {
@@ -78,11 +83,8 @@ public final class ReadRun {
         return table;
     }
 
-    /// Returns whether consecutive requests of one connection qualify for a run.
-    public static boolean accepts(List<GroupRequest> requests) {
-        if (requests.size() < READS_MIN || requests.size() > READS_MAX) {
-            return false;
-        }
+    /// Returns whether all requests may be in a run.
+    public static boolean areShortReads(List<GroupRequest> requests) {
         for (int i = 0; i < requests.size(); i++) {
             if (!(requests.get(i).operation() instanceof GroupOperation.Command(var command))
                     || command.weight() > REQUEST_BYTES_MAX
@@ -98,8 +100,32 @@ public final class ReadRun {
         return id;
     }
 
-    long connection() {
-        return requests.getFirst().connection();
+    /// Returns whether the reads come from several connections.
+    public boolean isShared() {
+        return isShared(requests);
+    }
+
+    static boolean isShared(List<GroupRequest> reads) {
+        for (int i = 1; i < reads.size(); i++) {
+            if (reads.get(i).connection() != reads.get(i - 1).connection()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public int size() {
+        return replies.length;
+    }
+
+    /// Records that a follower has executed the run.
+    public void setBasis(ReadBasis state) {
+        basis = state;
+    }
+
+    @Nullable
+    ReadBasis basis() {
+        return basis;
     }
 
     long replyBytes() {
@@ -118,22 +144,22 @@ public final class ReadRun {
         return keys;
     }
 
-    /// Executes the reads in order, and times each one. Throws what [Engine#runOrAbortIfUnknown] throws.
+    /// Executes the reads in order. Throws what [Engine#runOrAbortIfUnknown] throws.
     ///
     /// @return false if a read has changed something, such as an expired key, or if the run has exceeded a limit
     public boolean execute(Engine engine, Workspace workspace, long startNanos, LongSupplier runningNanos) {
-        long previousNanos = startNanos;
+
         long bytes = 0;
         for (int i = 0; i < replies.length; i++) {
             GroupRequest request = requests.get(i);
             Request command = ((GroupOperation.Command) request.operation()).command();
             Reply reply = engine.runOrAbortIfUnknown(command, workspace, request.client());
-            long nanos = runningNanos.getAsLong();
             replies[i] = reply;
-            ranNanos[i] = nanos - previousNanos;
-            previousNanos = nanos;
             bytes += Replies.estimateBytes(reply);
-            if (workspace.changedBytes() != 0 || bytes > REPLY_BYTES_MAX || nanos - startNanos > RUN_NANOS_MAX) {
+            if ((i + 1) % READS_PER_CLOCK_READ == 0 || i + 1 == replies.length) {
+                ranNanos = runningNanos.getAsLong() - startNanos;
+            }
+            if (workspace.changedBytes() != 0 || bytes > REPLY_BYTES_MAX || ranNanos > RUN_NANOS_MAX) {
                 return false;
             }
         }
@@ -143,18 +169,24 @@ public final class ReadRun {
         return true;
     }
 
-    /// Delivers the replies. Each read has its own execution time, and the rest of the run counts as its queueing.
-    void answer(Answered confirmation, CallerStep step) {
+    /// Delivers the replies. Each read gets the mean execution time, and the rest of the run counts as its queueing.
+    ///
+    /// @param confirmation the times of the leader, or of the request for its read index
+    void answer(Served confirmation, CallerStep step) {
         Objects.requireNonNull(lookups).report();
-        Served run = Served.of(id.caller().node(), confirmation);
-        long busyNanos = run.queuedNanos() + run.ranNanos();
-        for (int i = 0; i < replies.length; i++) {
-            long ownNanos = Math.min(ranNanos[i], busyNanos);
-            step.answer(
-                    requests.get(i).id(),
-                    replies[i],
-                    new Served(
-                            run.leader(), run.nanos(), busyNanos - ownNanos, ownNanos, 0, List.of(), run.logIndex()));
-        }
+        long localNanos = basis == null ? 0 : ranNanos;
+        long busyNanos = localNanos + confirmation.queuedNanos() + confirmation.ranNanos();
+        long ownNanos = Math.min(ranNanos / replies.length, busyNanos);
+        step.answerAll(
+                requests,
+                Arrays.asList(replies),
+                new Served(
+                        confirmation.leader(),
+                        localNanos + confirmation.nanos(),
+                        busyNanos - ownNanos,
+                        ownNanos,
+                        confirmation.linkNanos(),
+                        List.of(),
+                        confirmation.logIndex()));
     }
 }

@@ -12,8 +12,8 @@ public interface Requester {
     /// Sends a client's request. The reply or the timeout is reported through a later [CallerStep].
     void submit(GroupRequest request, int timeoutMillis, CallerStep step);
 
-    /// Sends consecutive requests of one connection that [ReadRun#accepts]. The result is the same as that of a
-    /// [#submit] for each.
+    /// Sends at most [ReadRun#READS_MAX] [short reads][ReadRun#areShortReads] of any connections. The result is the
+    /// same as that of a [#submit] for each.
     default void submitReads(List<GroupRequest> reads, int timeoutMillis, CallerStep step) {
         reads.forEach(read -> submit(read, timeoutMillis, step));
     }

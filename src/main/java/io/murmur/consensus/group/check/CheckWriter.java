@@ -84,7 +84,7 @@ public final class CheckWriter {
             }
             checks.keys().put(key, true);
             long sinceIndex = row == null ? raft.commitIndex() : row.index();
-            RowCheck.write(key, sinceIndex, RowCheck.checksumOf(row, checks.scratch()), checks.out());
+            RowCheck.write(key, sinceIndex, Row.checksumOf(row, checks.scratch()), checks.out());
         }
         return true;
     }

@@ -6,7 +6,6 @@ import io.murmur.consensus.group.message.GroupMessage.Overruled;
 import io.murmur.consensus.group.message.GroupMessage.RowVersion;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.patch.PatchReader;
-import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.state.Change;
@@ -102,9 +101,8 @@ public final class EntryChecker {
     /// Adds this replica's version to `differing` if it fails the check. Returns false if the row has to be loaded.
     private boolean compare(RowCheck check, LogEntry entry, List<RowVersion> differing, GroupStep step) {
         try {
-            Row row = loggedRows.findInMemory(check.key());
-            int checksum = RowCheck.checksumOf(row, scratch);
-            if (checksum != check.checksum() && !patches.isAhead(row, entry)) {
+            int checksum = loggedRows.checksumInMemory(check.key(), scratch);
+            if (checksum != check.checksum() && !patches.isAhead(loggedRows.findInMemory(check.key()), entry)) {
                 differing.add(new RowVersion(check.position(), checksum));
             }
             return true;

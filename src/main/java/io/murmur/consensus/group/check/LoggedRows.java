@@ -1,5 +1,6 @@
 package io.murmur.consensus.group.check;
 
+import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.patch.PatchReader;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
@@ -58,6 +59,13 @@ final class LoggedRows {
     @Nullable
     Row findInMemory(Key key) {
         return changed.containsKey(key) ? changed.get(key) : rows.findInMemory(key);
+    }
+
+    /// Like [Rows#checksumInMemory].
+    int checksumInMemory(Key key, BytesWriter scratch) {
+        return changed.containsKey(key)
+                ? Row.checksumOf(changed.get(key), scratch)
+                : rows.checksumInMemory(key, scratch);
     }
 
     void clear() {

@@ -115,7 +115,8 @@ import org.jspecify.annotations.Nullable;
 /// A command that finds an expired key deletes it, and so becomes a write. The key then stays deleted even if the
 /// group's time goes back ([LogTime]).
 ///
-/// A pipeline of short reads from this node's own clients is executed and confirmed as one read ([#executeRun]).
+/// Short reads that arrive together from this node's own clients are executed and confirmed as one read
+/// ([#executeRun]).
 ///
 /// ## Early replies
 ///
@@ -147,9 +148,6 @@ public final class LeaderTerm {
 
     /// The longest wait for a lock. Soon after this time the caller would consider the command lost, and resend it.
     private static final long LOCK_WAIT_NANOS = 2_500_000_000L;
-
-    /// The time that one step may spend on runs of reads. Further reads wait for their turn as ordinary commands.
-    private static final long READ_RUNS_NANOS_MAX = 10_000_000;
 
     private final long term;
     private final RaftReplica raft;
@@ -323,7 +321,7 @@ public final class LeaderTerm {
         checkLeads();
         long startNanos = step.runningNanos();
         long arrivedNanos = step.now().nanos();
-        if (raft.isHandingOver(step) || !locks.isIdle() || startNanos - arrivedNanos > READ_RUNS_NANOS_MAX) {
+        if (raft.isHandingOver(step) || !locks.isIdle()) {
             return false;
         }
         newest.resetReadIndex(0);
@@ -335,6 +333,10 @@ public final class LeaderTerm {
             }
         } catch (RowOnDisk | Aborted | CommandDefect _) {
             // The ordinary command waits for the row, or gets the error.
+            return false;
+        }
+        if (newest.readIndex() > raft.commitIndex() && run.isShared()) {
+            // The other connections must not wait for that sync.
             return false;
         }
         replies.addRead(

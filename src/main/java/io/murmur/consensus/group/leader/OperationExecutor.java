@@ -129,6 +129,7 @@ final class OperationExecutor {
                 newest.dependOn(safeguards.has(Safeguard.BARRIER_COVERS_LOG) ? raft.lastIndex() : 0);
                 yield Replies.OK;
             }
+            case GroupOperation.ReadIndex _ -> readIndex(arrived, workspace);
             case GroupOperation.DescribeFeed _ -> feed.status(workspace);
             case GroupOperation.Cut(var command) -> {
                 newest.dependOn(locks.lastIndex());
@@ -136,6 +137,16 @@ final class OperationExecutor {
             }
             case CrossGroup _ -> throw new InvariantViolation("only a coordinator accepts commands for several groups");
         };
+    }
+
+    /// Makes the reply wait until the commit index includes all writes that were acknowledged before the request came.
+    private Reply readIndex(ArrivedCommand arrived, Workspace workspace) {
+        newest.dependOn(raft.firstIndexOfTerm());
+        newest.dependOn(safeguards.has(Safeguard.READ_INDEX_COVERS_EARLY_REPLIES) ? arrived.earlyIndex() : 0);
+        // A flush hides keys before it logs their deletion.
+        return flushes.isIdle()
+                ? Reply.array(Reply.number(raft.term()), Reply.number(workspace.untrackedMillis()))
+                : Replies.NULL;
     }
 
     /// Executes the commands of an `EXEC`. Returns nil instead if a watched key has changed.

@@ -1,8 +1,11 @@
 package io.murmur.consensus.group.local;
 
+import io.murmur.consensus.group.caller.ReadBasis;
+import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.leader.LogTime;
 import io.murmur.consensus.group.locks.LockTable;
+import io.murmur.consensus.group.patch.PatchReader;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.Rows;
@@ -13,6 +16,7 @@ import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.FunctionsVersion;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
@@ -24,7 +28,10 @@ import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -41,6 +48,11 @@ import org.jspecify.annotations.Nullable;
 /// transfer from a leader that has committed an entry. An earlier snapshot can be older than the rows that were left.
 /// After a start, the replica must also catch up with a leader, because its checkpoint may lack applied entries.
 public final class LocalReplica {
+    /// The size of the log entries whose keys a follower searches for each read of a run.
+    private static final int SEARCHED_BYTES_PER_READ = 256;
+
+    private static final int ENTRY_OVERHEAD_BYTES = 64;
+
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     /// The running time after which a command reads from disk directly, because a restart would waste too much work.
@@ -144,8 +156,7 @@ public final class LocalReplica {
     Result execute(
             Request command, Client client, Strictness strictness, boolean readsDisk, Now now, LongSupplier clock) {
         CommittedKeys keys = new CommittedKeys(strictness == Strictness.STRICT ? locks(now) : null, readsDisk, clock);
-        long millis = LogTime.now(wallMillis, now.wallMillis(), settings.environment());
-        Workspace workspace = new Workspace(keys, millis, settings.environment(), random, settings.changeBytesMax());
+        Workspace workspace = newWorkspace(keys, now);
         Reply reply;
         try {
             reply = engine.runOrAbortIfUnknown(command, workspace, client);
@@ -164,6 +175,91 @@ public final class LocalReplica {
         // The leader counts an expired key when it deletes the key.
         workspace.lookups().reportHitsAndMisses();
         return new Result.Answered(reply);
+    }
+
+    /// Executes a run of linearizable reads on a follower, and sets its [ReadBasis].
+    ///
+    /// @return false if the reads have to be sent to the leader. The attempt then had no effect
+    public boolean executeRun(ReadRun run, Now now, LongSupplier clock) {
+        if (!settings.environment().hasReadIndex()
+                || !isUsable()
+                || !isCheapToSearch(appliedIndex, raft.lastIndex(), run.size())) {
+            return false;
+        }
+        long startNanos = clock.getAsLong();
+        rows.prefetch(run.keys());
+        CommittedKeys keys = new CommittedKeys(locks(now), false, clock);
+        List<Key> readKeys = keys.trackReadKeys();
+        Workspace workspace = newWorkspace(keys, now);
+        try {
+            if (!run.execute(engine, workspace, startNanos, clock)
+                    || outcomeOf(keys, workspace, Replies.OK, Strictness.STRICT) != ReadOutcome.LOCAL) {
+                return false;
+            }
+        } catch (RowOnDisk | Aborted | CommandDefect _) {
+            // The leader has the row, or reports the error.
+            return false;
+        }
+        run.setBasis(new ReadBasis(raft.term(), appliedIndex, readKeys, workspace.validUntilMillis()));
+        // A reply such as that of TTL depends on the exact time, which is the leader's.
+        return workspace.validUntilMillis() > workspace.untrackedMillis();
+    }
+
+    /// Returns whether the entries after `fromIndex` up to `toIndex` are in memory, and searching their keys costs less
+    /// than sending the reads to the leader.
+    private boolean isCheapToSearch(long fromIndex, long toIndex, int readCount) {
+        if (fromIndex < toIndex && fromIndex < raft.baseIndex()) {
+            return false;
+        }
+        long bytesLeft = (long) SEARCHED_BYTES_PER_READ * readCount;
+        for (long index = fromIndex + 1; index <= toIndex && bytesLeft >= 0; index++) {
+            bytesLeft -= ENTRY_OVERHEAD_BYTES + raft.entry(index).payload().length();
+        }
+        return bytesLeft >= 0;
+    }
+
+    /// Returns whether the rows of `basis` are the same at a read index from the leader of its term. Returns false if
+    /// this replica cannot tell.
+    public boolean isUnchangedUpTo(long index, ReadBasis basis) {
+        if (!safeguards.has(Safeguard.FOLLOWER_RUN_CHECKS_LOG)) {
+            return true;
+        }
+        // A read index names an entry of the leader's own term. If this log has it, the earlier entries match too.
+        boolean hasLog = isUsable()
+                && raft.term() == basis.term()
+                && index >= Math.max(basis.index(), raft.baseIndex())
+                && index <= raft.lastIndex()
+                && raft.termAt(index) == basis.term();
+        // The entries may have grown since the run was executed.
+        if (!hasLog || !isCheapToSearch(basis.index(), index, 2 * basis.keys().size())) {
+            return false;
+        }
+        for (long next = basis.index() + 1; next <= index; next++) {
+            if (mayChange(PatchReader.keysOf(raft.entry(next)), basis.keys())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// The row of a transaction may hold a prepared change of any key.
+    private static boolean mayChange(Set<Key> changed, List<Key> read) {
+        for (Key key : changed) {
+            if (key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES)) {
+                return true;
+            }
+        }
+        for (Key key : read) {
+            if (changed.contains(key)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Workspace newWorkspace(CommittedKeys keys, Now now) {
+        long millis = LogTime.now(wallMillis, now.wallMillis(), settings.environment());
+        return new Workspace(keys, millis, settings.environment(), random, settings.changeBytesMax());
     }
 
     private ReadOutcome outcomeOf(CommittedKeys keys, Workspace workspace, Reply reply, Strictness strictness) {
@@ -207,6 +303,9 @@ public final class LocalReplica {
         private boolean hasReadPrepared;
         private boolean hasListed;
 
+        /// Null unless the keys are tracked.
+        private @Nullable List<Key> readKeys;
+
         private CommittedKeys(@Nullable LockTable transactions, boolean readsDisk, LongSupplier clock) {
             this.transactions = transactions;
             this.readsDisk = readsDisk;
@@ -214,8 +313,17 @@ public final class LocalReplica {
             this.startNanos = clock.getAsLong();
         }
 
+        /// Returns the list that receives the keys that are read from now on.
+        List<Key> trackReadKeys() {
+            readKeys = new ArrayList<>();
+            return readKeys;
+        }
+
         @Override
         public @Nullable Item find(Key key) {
+            if (readKeys != null) {
+                readKeys.add(key);
+            }
             hasReadPrepared |= transactions != null && transactions.hasPreparedChange(key);
             Row row = readsDisk ? rows.find(key) : rows.findInMemory(key);
             return row == null ? null : row.item();

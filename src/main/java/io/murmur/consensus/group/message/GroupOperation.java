@@ -18,6 +18,7 @@ public sealed interface GroupOperation
                 GroupOperation.Walk,
                 GroupOperation.Cut,
                 GroupOperation.Barrier,
+                GroupOperation.ReadIndex,
                 GroupOperation.DescribeFeed,
                 FlushStep,
                 TransactionStep,
@@ -75,6 +76,10 @@ public sealed interface GroupOperation
     /// began. The index of an ordinary read includes only what that read has seen. Clients cannot send it.
     record Barrier() implements GroupOperation {}
 
+    /// Like [Barrier], but its index includes only the writes that a client can know of, so it waits for no sync. The
+    /// reply has the leader's term and the group's time. It is nil if the log does not tell what a read would find.
+    record ReadIndex() implements GroupOperation {}
+
     /// The part of `KV.CHANGES` for one group. The reply is a `FeedStatus`.
     record DescribeFeed() implements GroupOperation {}
 
@@ -87,6 +92,7 @@ public sealed interface GroupOperation
             case Watch(var command) -> List.of(command);
             case Cut(var command) -> List.of(command);
             case Barrier _ -> List.of(Request.of("KV.BARRIER"));
+            case ReadIndex _ -> List.of(Request.of("KV.READINDEX"));
             case DescribeFeed _ -> List.of(Request.of("KV.CHANGES"));
             case TransactionStep.Prepare prepare -> prepare.part().commands();
             case TransactionStep.PrepareAt prepare -> prepare.part().commands();
@@ -138,6 +144,8 @@ public sealed interface GroupOperation
             return FlushStep.of(command);
         } else if (command.is(0, "KV.BARRIER")) {
             return new Barrier();
+        } else if (command.is(0, "KV.READINDEX")) {
+            return new ReadIndex();
         } else if (command.is(0, "KV.CHANGES")) {
             return new DescribeFeed();
         } else if (command.is(0, "KV.LIST") && command.size() == 4) {

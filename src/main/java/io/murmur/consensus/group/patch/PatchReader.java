@@ -13,6 +13,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -122,6 +123,17 @@ public final class PatchReader {
             change.items().compute(patchedKeys.get(at), (key, _) -> apply(patch, key, bases.apply(key), entry));
         }
         return change;
+    }
+
+    /// Returns the keys whose rows an entry changes.
+    public static Set<Key> keysOf(LogEntry entry) {
+        return Change.decode(
+                        entry.payload(),
+                        (_, in) -> in.peek() == RowPatch.TAG
+                                ? RowPatch.readFrom(in).item()
+                                : Item.readFrom(in))
+                .items()
+                .keySet();
     }
 
     /// Returns the new item, or null if the patch is skipped.

@@ -1,5 +1,6 @@
 package io.murmur.consensus.group.rows;
 
+import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Key;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +33,11 @@ public interface Rows {
     /// @throws RowOnDisk if the row is not in memory and the disk is slow
     @Nullable
     Row findInMemory(Key key);
+
+    /// Returns the [Row#checksumOf] the row that [#findInMemory] would return.
+    default int checksumInMemory(Key key, BytesWriter scratch) {
+        return Row.checksumOf(findInMemory(key), scratch);
+    }
 
     /// Like [#findInMemory], for a row that is about to be replaced and is therefore not worth caching.
     default @Nullable Row findReplaced(Key key) {

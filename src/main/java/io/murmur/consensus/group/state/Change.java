@@ -30,6 +30,9 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
     /// The bit of the first byte, which is the sign of the time, that marks a payload with checks of rows at its end.
     private static final int HAS_CHECKS = 0x80;
 
+    /// The space that a buffer starts with for each item, its reply and its check, so that it is rarely copied to grow.
+    private static final int USUAL_ITEM_BYTES = 160;
+
     /// Encodes the item of one key, either whole or as a patch.
     @FunctionalInterface
     public interface ItemWriter {
@@ -52,7 +55,9 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
     ///
     /// @param checks returns the checks of the rows that the entry is based on, once its items have been written
     public Value encode(ItemWriter writer, Supplier<byte[]> checks) {
-        BytesWriter out = new BytesWriter(256).i64(wallMillis).varint(items.size());
+        BytesWriter out = new BytesWriter(256 + USUAL_ITEM_BYTES * items.size())
+                .i64(wallMillis)
+                .varint(items.size());
         items.forEach((key, item) -> {
             out.bytes(key.bytes());
             if (item == null) {

@@ -10,12 +10,12 @@ public interface CommandMeter {
     /// Records that a command has been sent to its group.
     void recordStart();
 
-    /// Records that a command has received its reply, or has failed without one.
+    /// Records that `count` commands have received their replies, or have failed without one.
     ///
     /// @param outcome a failure if no reply arrived or a disk was full. Any other reply counts as success, even an
     ///     error
-    void recordEnd(boolean isRead, Outcome outcome, long nanos);
+    void recordEnd(boolean isRead, Outcome outcome, long nanos, int count);
 
-    /// Records how long each stage of a command took, from this node to the leader and back.
-    void recordLatency(boolean isRead, List<Span> path);
+    /// Records how long each stage of `count` commands took, from this node to the leader and back.
+    void recordLatency(boolean isRead, List<Span> path, int count);
 }

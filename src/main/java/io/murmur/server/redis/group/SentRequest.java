@@ -87,13 +87,20 @@ final class SentRequest implements ClientCommands.Receiver, Runnable {
 
     @Override
     public void onReply(Reply groupReply, Served times) {
+        onRunReply(groupReply, times, System.nanoTime(), 1);
+    }
+
+    @Override
+    public void onRunReply(Reply groupReply, Served times, long nowNanos, int count) {
         reply = groupReply;
         served = times;
         // The time that a blocking command waits is the client's choice, so it does not count as latency.
-        latencyNanos = mayBlock ? times.nanos() : System.nanoTime() - sentNanos;
-        boolean isDiskFull = groupReply instanceof Reply.Failure && groupReply.equals(ShardClients.DISK_FULL);
-        meter.recordEnd(isRead, isDiskFull ? new Outcome.Failed(Failure.DISK_FULL) : ANSWERED, latencyNanos);
-        meter.recordLatency(isRead, path());
+        latencyNanos = mayBlock ? times.nanos() : nowNanos - sentNanos;
+        if (count > 0) {
+            boolean isDiskFull = groupReply instanceof Reply.Failure && groupReply.equals(ShardClients.DISK_FULL);
+            meter.recordEnd(isRead, isDiskFull ? new Outcome.Failed(Failure.DISK_FULL) : ANSWERED, latencyNanos, count);
+            meter.recordLatency(isRead, path(), count);
+        }
         call.resume(this);
     }
 
@@ -119,7 +126,7 @@ final class SentRequest implements ClientCommands.Receiver, Runnable {
     private void fail(Failure failure) {
         reply = failure == Failure.UNKNOWN ? OUTCOME_UNKNOWN : FailureReplies.of(failure);
         latencyNanos = System.nanoTime() - sentNanos;
-        meter.recordEnd(isRead, new Outcome.Failed(failure), latencyNanos);
+        meter.recordEnd(isRead, new Outcome.Failed(failure), latencyNanos, 1);
         call.resume(this);
     }
 
