@@ -722,6 +722,9 @@ public enum Safeguard {
     /// The effects of a command are replicated as increments and changes of elements, not as the key's new value.
     /// Protects: no lost increments or elements.
     RECORD_EFFECTS,
+    /// Pipelined removals that would empty a collection are not executed as a program. Protects: a concurrent value of
+    /// another type, which the engine's deletion would remove too.
+    PIPELINE_KEEPS_KEYS,
     /// The score of a `ZADD GT` or `ZADD LT` keeps its condition. Protects: a concurrent worse score does not win.
     KEEP_SCORE_CONDITIONS,
     /// A script takes effect only if its undeclared keys are as new as on a read quorum. Protects: a script sees all

@@ -310,6 +310,7 @@ class ActiveReplicationSimulationTest {
                     REPEAT_INVALIDATION,
                     READ_BEFORE_EXECUTING,
                     RECORD_EFFECTS,
+                    PIPELINE_KEEPS_KEYS,
                     KEEP_SCORE_CONDITIONS,
                     READ_UNDECLARED_KEYS,
                     REPLICATE_WHAT_WAS_READ,

@@ -208,7 +208,10 @@ public enum Feature {
     LINK_HEARTBEATS(20),
 
     /// Epochs and greetings name the source of a region's first copy, and `murmur rebuild-region` can renew a region.
-    REGION_REBUILD(20);
+    REGION_REBUILD(20),
+
+    /// A leaderless program can be told to fail instead of deleting a key.
+    PIPELINED_REMOVALS(20);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 20;

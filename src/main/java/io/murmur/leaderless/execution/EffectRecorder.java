@@ -56,6 +56,7 @@ public final class EffectRecorder implements EffectLog {
     private final Predicate<Key> lacksRows;
     private final SortedMap<Key, KeyEffects> byKey = new TreeMap<>();
     private final SortedMap<Key, Pending> pending = new TreeMap<>();
+    private boolean hasDeleted;
 
     public EffectRecorder(int valueBytesMax, Safeguards safeguards) {
         this(valueBytesMax, safeguards, false, _ -> false);
@@ -75,6 +76,11 @@ public final class EffectRecorder implements EffectLog {
         SortedMap<Key, List<Mutation>> mutations = new TreeMap<>();
         byKey.forEach((key, effects) -> mutations.put(key, effects.toMutations()));
         return mutations;
+    }
+
+    /// Returns whether a command has deleted a key, for example by removing its last element.
+    boolean hasDeleted() {
+        return hasDeleted;
     }
 
     @Override
@@ -123,6 +129,7 @@ public final class EffectRecorder implements EffectLog {
         Item item = workspace.find(key);
         Content content = Contents.of(workspace, key, valueBytesMax);
         if (item == null || content == null) {
+            hasDeleted = true;
             effects.add(new Mutation.Delete());
             return effects;
         } else if (!WriteContent.supports(content)) {

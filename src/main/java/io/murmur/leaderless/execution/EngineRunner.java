@@ -19,6 +19,7 @@ import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandFacts;
@@ -202,6 +203,11 @@ public final class EngineRunner implements CommandRunner {
             Reply reply = VisibleKeys.execute(
                     dependencies.engine(), program.commands(), program.isTransaction(), workspace, program.client());
             workspace.lookups().showScriptCommands();
+            if (program.keepsKeys()
+                    && recorder.hasDeleted()
+                    && dependencies.safeguards().has(Safeguard.PIPELINE_KEEPS_KEYS)) {
+                throw new Aborted("TRYAGAIN", "the commands would delete their key; nothing was done");
+            }
             // After a refusal, the replica does not use the result.
             boolean _ = !keys.isTrial()
                     && recorder.mutations().entrySet().stream()

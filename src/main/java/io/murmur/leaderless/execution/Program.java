@@ -19,8 +19,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param isTransaction whether the reply is an array with the reply of each command
 /// @param watched the keys that must be unchanged. Otherwise nothing is executed
+/// @param keepsKeys whether the program fails instead of deleting a key. Only a transaction can have this set
 public record Program(
-        List<Request> commands, boolean isTransaction, Client client, List<WatchedKey> watched, Origin origin) {
+        List<Request> commands,
+        boolean isTransaction,
+        Client client,
+        List<WatchedKey> watched,
+        Origin origin,
+        boolean keepsKeys) {
+
+    // The first byte of an encoded program.
+    private static final int COMMAND = 0;
+    private static final int TRANSACTION = 1;
+    private static final int TRANSACTION_THAT_KEEPS_KEYS = 2;
 
     /// What the client's node knows when it sends the program.
     ///
@@ -35,6 +46,12 @@ public record Program(
     public Program {
         commands = List.copyOf(commands);
         watched = List.copyOf(watched);
+    }
+
+    /// Creates a program that may delete keys.
+    public Program(
+            List<Request> commands, boolean isTransaction, Client client, List<WatchedKey> watched, Origin origin) {
+        this(commands, isTransaction, client, watched, origin, false);
     }
 
     /// Returns a program with one command that only nodes send.
@@ -55,7 +72,8 @@ public record Program(
     }
 
     public Value encode() {
-        BytesWriter out = new BytesWriter(64).u8(isTransaction ? 1 : 0).varint(commands.size());
+        int form = !isTransaction ? COMMAND : keepsKeys ? TRANSACTION_THAT_KEEPS_KEYS : TRANSACTION;
+        BytesWriter out = new BytesWriter(64).u8(form).varint(commands.size());
         for (Request command : commands) {
             out.varint(command.size());
             for (int i = 0; i < command.size(); i++) {
@@ -78,7 +96,8 @@ public record Program(
     /// @throws MalformedBytes when the bytes are not a program
     public static Program decode(Value encoded) {
         BytesReader in = new BytesReader(encoded.bytes());
-        boolean isTransaction = in.count(1) == 1;
+        int form = in.count(TRANSACTION_THAT_KEEPS_KEYS);
+        boolean isTransaction = form != COMMAND;
         List<Request> commands = readList(in, Program::readCommand);
         if (!isTransaction && commands.size() != 1) {
             throw new MalformedBytes("a program without MULTI has " + commands.size() + " commands");
@@ -87,7 +106,7 @@ public record Program(
         List<WatchedKey> watched = readList(in, WatchedKey::readFrom);
         var origin = new Origin(readText(in), in.i64(), in.i64());
         in.expectEnd();
-        return new Program(commands, isTransaction, client, watched, origin);
+        return new Program(commands, isTransaction, client, watched, origin, form == TRANSACTION_THAT_KEEPS_KEYS);
     }
 
     /// Returns the number of names and arguments in an encoded program.

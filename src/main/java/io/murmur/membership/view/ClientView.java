@@ -159,6 +159,11 @@ public final class ClientView implements ClusterView {
     }
 
     @Override
+    public boolean hasPipelinedRemovals() {
+        return known.features().has(Feature.PIPELINED_REMOVALS);
+    }
+
+    @Override
     public boolean hasLocks() {
         return known.features().has(Feature.LOCKS);
     }

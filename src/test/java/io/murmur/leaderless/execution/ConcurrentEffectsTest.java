@@ -1,12 +1,14 @@
 package io.murmur.leaderless.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.engine.keyspace.Client;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
@@ -150,6 +152,29 @@ class ConcurrentEffectsTest {
                 new ClientOperation.Execute(List.of(Key.of("k")), program.encode(), new OperationId(1, 1)), START);
 
         assertEquals(Set.of(Value.of("b")), CollectionView.namesOf(replica.objectOf(Key.of("k")), START + 100));
+    }
+
+    @Test
+    void pipelinedRemovalsThatWouldEmptyAKeyChangeNothing() {
+        assertTrue(keepsObjectInPipeline(Safeguards.ALL));
+        assertFalse(keepsObjectInPipeline(Safeguards.without(Safeguard.PIPELINE_KEEPS_KEYS)));
+    }
+
+    /// Removes all members of a set that hides a concurrent string.
+    private static boolean keepsObjectInPipeline(Safeguards safeguards) {
+        MemoryReplica replica = new MemoryReplica(1, safeguards);
+        MemoryReplica other = new MemoryReplica(2, safeguards);
+        other.run(START, "SET k text");
+        replica.run(START + 1, "SADD k a b");
+        replica.mergeFrom(other);
+        Key key = Key.of("k");
+        StoredObject before = replica.objectOf(key);
+        List<Request> commands = List.of(Request.of("SREM", "k", "a"), Request.of("SREM", "k", "b"));
+        var program = new Program(commands, true, Client.forDatabase(0), List.of(), Program.Origin.PLAIN, true);
+
+        replica.execute(new ClientOperation.Execute(List.of(key), program.encode(), new OperationId(1, 1)), START + 2);
+
+        return before.equals(replica.objectOf(key));
     }
 
     @Test

@@ -79,7 +79,10 @@ class PipelinedWritesTest {
         SET k a;SET k b PXAT 4000000000000;SET k c KEEPTTL;PEXPIRETIME k | OK OK OK 4000000000000 | 4
         SET k a;SET k b;GET k;SET k c;GET k                        | OK OK "b" OK "c"       | 5
         LPUSH k a;LTRIM k 0 1;LPUSH k b c;LTRIM k 0 1;LRANGE k 0 9 | 1 OK 3 OK ["c", "b"]   | 3
-        SADD k a b c;SREM k a;SREM k b;SREM k c                    | 3 1 1 1                | 4
+        SADD k a b c;SREM k a;SREM k b;SREM k x;SMEMBERS k         | 3 1 1 0 ["c"]          | 3
+        HSET k a 1 b 2;HDEL k a;HSET k c 3;HDEL k b x;HKEYS k      | 2 1 1 1 ["c"]          | 3
+        ZADD k 1 a 2 b 3 c;ZREM k a;ZREM k b;ZRANGE k 0 9          | 3 1 1 ["c"]            | 3
+        SADD k a b c;SREM k a;SREM k b;SREM k c                    | 3 1 1 1                | 5
         SET k a;EXPIRE k 97;EXPIRE k 98;EXPIRE k 99                | OK 1 1 1               | 4
         """)
     void writesThatWaitForTheSameKeyShareAnOperation(String commands, String replies, int expected) throws IOException {

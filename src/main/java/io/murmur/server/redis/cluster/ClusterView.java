@@ -57,6 +57,9 @@ public interface ClusterView {
     /// Returns whether concurrent `ZADD GT` and `ZADD LT` merge on leaderless keys. Once true, it stays true.
     boolean hasConditionalScores();
 
+    /// Returns whether all members can execute pipelined removals of leaderless elements as one program.
+    boolean hasPipelinedRemovals();
+
     /// Returns the time that decides whether values have expired, in milliseconds since 1970.
     long wallMillis();
 

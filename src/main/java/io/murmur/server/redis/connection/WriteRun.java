@@ -33,11 +33,14 @@ import org.jspecify.annotations.Nullable;
 record WriteRun(List<PendingOperation> writes, ClientOperation operation) {
 
     /// These commands submit one operation each, and have short replies. The engine gives them the same meaning.
-    /// That is not so for `SREM`, `HDEL` and `ZREM`: it deletes an emptied key, and with it a concurrent string.
     private static final Set<String> PROGRAM_COMMANDS = Set.of("""
         INCR DECR INCRBY DECRBY INCRBYFLOAT EXPIRE PEXPIRE EXPIREAT PEXPIREAT SADD HSET HMSET HINCRBY HINCRBYFLOAT \
         ZADD ZINCRBY ZREMRANGEBYRANK ZREMRANGEBYSCORE LPUSH RPUSH LTRIM LREM\
         """.split(" ", -1));
+
+    /// The engine gives these the same meaning too, unless they empty a key. It then deletes the key, and with it a
+    /// concurrent string. So a program with one of them [keeps its keys][Program#keepsKeys].
+    private static final Set<String> REMOVING_COMMANDS = Set.of("SREM", "HDEL", "ZREM");
 
     private static final Set<String> OVERWRITING_COMMANDS = Set.of("SET", "SETEX", "PSETEX");
 
@@ -56,10 +59,11 @@ record WriteRun(List<PendingOperation> writes, ClientOperation operation) {
             return writes.size() == 1
                     ? null
                     : new WriteRun(writes, writes.getLast().operation());
-        } else if (!fitsIntoProgram(first) || !dependencies.cluster().hasLeaderlessCommands()) {
+        } else if (!fitsIntoProgram(first, dependencies)
+                || !dependencies.cluster().hasLeaderlessCommands()) {
             return null;
         }
-        List<PendingOperation> writes = collect(first, waiting, WriteRun::fitsIntoProgram);
+        List<PendingOperation> writes = collect(first, waiting, write -> fitsIntoProgram(write, dependencies));
         // Expiry times alone do not need the first replica, which may be far away.
         boolean needsFirstReplica =
                 writes.stream().anyMatch(write -> ((ClientOperation.OfKey) write.operation()).replyDependsOnOrder());
@@ -74,10 +78,15 @@ record WriteRun(List<PendingOperation> writes, ClientOperation operation) {
     }
 
     /// A decision keeps its own operation id, by which the outage report finds it.
-    private static boolean fitsIntoProgram(PendingOperation write) {
+    private static boolean fitsIntoProgram(PendingOperation write, ConnectionDependencies dependencies) {
         return write.mayJoinRun()
-                && write.command().isOneOf(PROGRAM_COMMANDS)
+                && (write.command().isOneOf(PROGRAM_COMMANDS)
+                        || (removes(write) && dependencies.cluster().hasPipelinedRemovals()))
                 && !idOf(write).isDecision();
+    }
+
+    private static boolean removes(PendingOperation write) {
+        return write.command().isOneOf(REMOVING_COMMANDS);
     }
 
     private static OperationId idOf(PendingOperation write) {
@@ -111,7 +120,8 @@ record WriteRun(List<PendingOperation> writes, ClientOperation operation) {
                 new Program.Origin(
                         dependencies.keyEvents().wantedClasses(),
                         dependencies.cluster().clockLeadMillis(),
-                        0));
+                        0),
+                writes.stream().anyMatch(WriteRun::removes));
         return new ClientOperation.Execute(List.of(key), program.encode(), idOf(writes.getFirst()));
     }
 

@@ -49,6 +49,11 @@ class ExpiryOptionsTest {
         }
 
         @Override
+        public boolean hasPipelinedRemovals() {
+            return true;
+        }
+
+        @Override
         public boolean hasConditionalScores() {
             return true;
         }
