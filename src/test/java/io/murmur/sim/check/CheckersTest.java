@@ -351,7 +351,7 @@ class CheckersTest {
         assertEquals(1, breaches(new RefusedMeansNotExecuted()));
         history.violations().clear();
         refused.repeat();
-        assertEquals(0, breaches(new RefusedMeansNotExecuted()), "an earlier try may have been carried out");
+        assertEquals(0, breaches(new RefusedMeansNotExecuted()), "an earlier try may have been executed");
     }
 
     @Test

@@ -14,7 +14,7 @@ public final class RefusedMeansNotExecuted implements Checker {
                 history.creationsOf(operation.key()).stream()
                         .filter(event -> event.operation().equals(operation.write()))
                         .forEach(event -> history.violate(
-                                "carried out as " + event.dot() + " though it was refused: " + operation));
+                                "executed as " + event.dot() + " though it was refused: " + operation));
             }
         }
     }
