@@ -183,8 +183,8 @@ public final class ThreeShards implements AutoCloseable {
     /// Runs as a part of each sync.
     volatile Consumer<NodeId> whileSyncing = _ -> {};
 
-    /// Runs on the thread of a leader, as a part of each command.
-    volatile Consumer<Request> whileExecuting = _ -> {};
+    /// Runs on the thread of the replica that executes a command, as a part of that command.
+    public volatile Consumer<Request> whileExecuting = _ -> {};
     /// The times of the last reply that each node got.
     final Map<NodeId, Served> lastServed = new ConcurrentHashMap<>();
 
@@ -301,7 +301,7 @@ public final class ThreeShards implements AutoCloseable {
     }
 
     /// Advances the monotonic clocks of all nodes.
-    void skip(long nanos) {
+    public void skip(long nanos) {
         skippedNanos.addAndGet(nanos);
     }
 
@@ -627,6 +627,11 @@ public final class ThreeShards implements AutoCloseable {
 
                 @Override
                 public boolean reportsQueueTime() {
+                    return true;
+                }
+
+                @Override
+                public boolean hasReadIndex() {
                     return true;
                 }
             };

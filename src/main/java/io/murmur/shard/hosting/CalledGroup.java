@@ -21,6 +21,7 @@ import io.murmur.shard.context.ShardClients;
 import io.murmur.shard.context.ShardContext;
 import io.murmur.shard.context.ShardView;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,8 @@ public final class CalledGroup implements CallerStep, Ticking {
     /// Returns this node's replica of the group, or null if the node has none that takes part.
     private final Supplier<@Nullable HostedGroup> localReplica;
 
+    private final BooleanSupplier isDamaged;
+
     private List<NodeId> voters;
 
     CalledGroup(
@@ -51,7 +54,8 @@ public final class CalledGroup implements CallerStep, Ticking {
             Batch batch,
             ShardClients clients,
             ShardContext context,
-            Supplier<@Nullable HostedGroup> localReplica) {
+            Supplier<@Nullable HostedGroup> localReplica,
+            BooleanSupplier isDamaged) {
         this.group = group;
         this.voters = voters;
         this.caller = caller;
@@ -60,6 +64,7 @@ public final class CalledGroup implements CallerStep, Ticking {
         this.clients = clients;
         this.context = context;
         this.localReplica = localReplica;
+        this.isDamaged = isDamaged;
     }
 
     public List<NodeId> voters() {
@@ -138,7 +143,8 @@ public final class CalledGroup implements CallerStep, Ticking {
     @Override
     public boolean executeLocally(ReadRun run) {
         HostedGroup replica = localReplica.get();
-        boolean isExecuted = replica != null && replica.executeRun(run);
+        // A read of a corrupt row stops all replicas of this node, so leave the rows to the leader.
+        boolean isExecuted = replica != null && !isDamaged.getAsBoolean() && replica.executeRun(run);
         if (isExecuted) {
             batch.recordShortTurn();
         }

@@ -194,7 +194,8 @@ public final class GroupTable {
                             shared.batch(),
                             replies,
                             dependencies.context(),
-                            () -> activeReplica(group)));
+                            () -> activeReplica(group),
+                            isDamaged));
         } else {
             existing.updateVoters(replicas.voters());
         }

@@ -10,6 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.audit.ComparedReplicas;
+import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.ReadRun;
+import io.murmur.consensus.group.local.ReadMode;
+import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.Sequenced;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -31,8 +36,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -234,6 +243,37 @@ final class DiskWatchTest {
         assertFirstIsWhole(2 * STEPS);
         long before = scrub.rows();
         shards.await(0, _ -> scrub.rows() > before);
+    }
+
+    /// A read of a corrupt row would stop all replicas of the node, although a majority may depend on them.
+    @Test
+    void followerWithCorruptRowsExecutesNoRuns() throws IOException {
+        Files.createDirectory(aside(1));
+        await("the intact follower executes a run", () -> executesRun(1));
+
+        shards.on(1, shard -> shard.disk.reportDamage("a corrupt row"));
+
+        // Runs pause for a moment after one has failed.
+        shards.skip(TimeUnit.MILLISECONDS.toNanos(20));
+        assertFalse(executesRun(1));
+    }
+
+    /// Returns whether a node that follows the first group executes a pipeline of reads itself.
+    private boolean executesRun(int place) {
+        Set<Thread> executing = ConcurrentHashMap.newKeySet();
+        shards.whileExecuting = _ -> executing.add(Thread.currentThread());
+        var get = new GroupOperation.Command(Request.of("GET", "count"));
+        List<GroupRequest> reads = LongStream.range(1_000_000, 1_000_000 + ReadRun.READS_MIN)
+                .mapToObj(id -> new GroupRequest(id, 1, 0, get))
+                .toList();
+        AtomicReference<Thread> own = new AtomicReference<>();
+        shards.on(place, shard -> {
+            own.set(Thread.currentThread());
+            shard.call(new GroupId(0), reads, ReadMode.LINEARIZABLE, 20_000);
+        });
+        assertEquals(Reply.bulk("25"), shards.ask(place, 0, 1, "GET", "count").join());
+        // A node that has executed the last read too is the leader for the moment.
+        return executing.contains(own.get()) && executing.size() > 1;
     }
 
     /// RocksDB refuses all writes after such a compaction, so the next checkpoint finds the damage.
