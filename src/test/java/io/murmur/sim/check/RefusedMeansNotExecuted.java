@@ -13,8 +13,8 @@ public final class RefusedMeansNotExecuted implements Checker {
                 history.judged("RefusedMeansNotExecuted.refused");
                 history.creationsOf(operation.key()).stream()
                         .filter(event -> event.operation().equals(operation.write()))
-                        .forEach(event -> history.violate(
-                                "executed as " + event.dot() + " though it was refused: " + operation));
+                        .forEach(event ->
+                                history.violate("executed as " + event.dot() + " though it was refused: " + operation));
             }
         }
     }

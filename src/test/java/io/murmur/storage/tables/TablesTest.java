@@ -510,7 +510,7 @@ final class TablesTest {
     /// later.
     private static byte[] key(int partition, int number) {
         // The tables take bytes 6 to 9 as the hash, as in the key of an object.
-        long hash = (number / 4 * 40_503L + partition * 7_919L) << 16 & 0xFFFF0000L | (number & 0xFFFF);
+        long hash = (((number / 4 * 40_503L + partition * 7_919L) & 0xFFFF) << 16) | (number & 0xFFFF);
         return Keys.dot(partition, (number / 4 * 80L) << 48 | hash, 0, number);
     }
 
