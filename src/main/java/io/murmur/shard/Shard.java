@@ -489,6 +489,8 @@ public final class Shard implements AutoCloseable {
         @Override
         public void created(GroupId group, StoredRows.State blankState) {
             groups.startBlank(group, blankState);
+            // The blank replica may replace a voter that `murmur recover` has discarded.
+            startupCatchUp.checkVoters();
         }
 
         @Override

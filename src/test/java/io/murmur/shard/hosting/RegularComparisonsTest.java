@@ -1,6 +1,7 @@
 package io.murmur.shard.hosting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.murmur.consensus.audit.ComparedSurvivors;
 import io.murmur.consensus.audit.ComparisonSettings;
@@ -45,9 +46,7 @@ final class RegularComparisonsTest {
             for (int place = 0; place < 3; place++) {
                 shards.on(place, shard -> shard.compareRegularly(new ComparisonSettings(1_000, 1L << 30)));
             }
-            Await.await(
-                    "the replicas are equal",
-                    () -> shards.compare(1, true, PARTITION).getFirst().areAllEqual());
+            awaitEqual(shards);
 
             assertEquals(
                     Reply.bulk("right"), shards.ask(0, PARTITION, 1, "GET", "k").join());
@@ -61,26 +60,52 @@ final class RegularComparisonsTest {
             // Without regular checkpoints, the row is only in memory and in the log.
             shards.restartAll(3_600_000);
             shards.ask(0, PARTITION, 1, "SET", "k", "right").join();
-            GroupId group = new GroupId(PARTITION);
-            NodeId node = shards.nodeAt(0);
-            Await.await(
-                    "the replicas are equal",
-                    () -> shards.compare(1, true, PARTITION).getFirst().areAllEqual());
-            var compared = new CompletableFuture<List<ComparedSurvivors>>();
-            Set<NodeId> survivors = Set.of(node, shards.nodeAt(1));
-            shards.on(
-                    1, shard -> shard.audit(audits -> audits.compareSurvivors(List.of(group), survivors, 1, compared)));
-            long generation = Objects.requireNonNull(
-                            compared.join().getFirst().earlierEnds().get(node))
-                    .generation();
+            awaitEqual(shards);
 
-            var discarded = new CompletableFuture<List<Boolean>>();
-            SortedMap<GroupId, SortedMap<NodeId, Long>> generations =
-                    new TreeMap<>(Map.of(group, new TreeMap<>(Map.of(node, generation))));
-            shards.on(1, shard -> shard.audit(audits -> audits.discard(generations, discarded)));
-            assertEquals(List.of(true), discarded.join());
+            discardFirstReplica(shards);
+
             assertEquals(Item.text(Value.of("right").bytes()), keptItem(shards));
         }
+    }
+
+    /// A node that counts as rebuilt ends its part in a recovery, and its blank replica then never votes.
+    @Test
+    void aNodeIsNotRebuiltWhileItsDiscardedReplicaIsBlank(@TempDir Path folder) {
+        try (ThreeShards shards = new ThreeShards(folder)) {
+            shards.ask(0, PARTITION, 1, "SET", "k", "right").join();
+            awaitEqual(shards);
+            shards.await(0, shard -> shard.startupCatchUp().isRebuilt());
+            shards.kill(2);
+
+            discardFirstReplica(shards);
+
+            var isRebuilt = new CompletableFuture<Boolean>();
+            shards.on(0, shard -> isRebuilt.complete(shard.startupCatchUp().isRebuilt()));
+            assertFalse(isRebuilt.join());
+        }
+    }
+
+    private static void awaitEqual(ThreeShards shards) {
+        Await.await(
+                "the replicas are equal",
+                () -> shards.compare(1, true, PARTITION).getFirst().areAllEqual());
+    }
+
+    private static void discardFirstReplica(ThreeShards shards) {
+        GroupId group = new GroupId(PARTITION);
+        NodeId node = shards.nodeAt(0);
+        var compared = new CompletableFuture<List<ComparedSurvivors>>();
+        Set<NodeId> survivors = Set.of(node, shards.nodeAt(1));
+        shards.on(1, shard -> shard.audit(audits -> audits.compareSurvivors(List.of(group), survivors, 1, compared)));
+        long generation = Objects.requireNonNull(
+                        compared.join().getFirst().earlierEnds().get(node))
+                .generation();
+
+        var discarded = new CompletableFuture<List<Boolean>>();
+        SortedMap<GroupId, SortedMap<NodeId, Long>> generations =
+                new TreeMap<>(Map.of(group, new TreeMap<>(Map.of(node, generation))));
+        shards.on(1, shard -> shard.audit(audits -> audits.discard(generations, discarded)));
+        assertEquals(List.of(true), discarded.join());
     }
 
     /// Returns the item in the only copy of the first node.
