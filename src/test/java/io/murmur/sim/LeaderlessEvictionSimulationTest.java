@@ -38,9 +38,16 @@ class LeaderlessEvictionSimulationTest {
             Map.entry("ReplicasConverge.rows", 240L),
             Map.entry("moves", 14L));
 
+    /// Only about one run in 50 reads a write that is concurrent with an eviction, and newer than the evicted value.
+    private static final long SEED_WITH_NEWER_WRITE = 114;
+
     @Test
     void keepsGuaranteesWhileKeysAreEvicted() {
-        LeaderlessSeeds.check(Seeds.of(30, 120), seed -> Simulation.runWithEviction(seed, Safeguards.ALL), MINIMUMS);
+        LeaderlessSeeds.check(
+                Seeds.of(30, 120),
+                seed -> Simulation.runWithEviction(seed, Safeguards.ALL),
+                MINIMUMS,
+                SEED_WITH_NEWER_WRITE);
     }
 
     @Test

@@ -109,10 +109,21 @@ enum LeaderlessSeeds {
     /// Checks another variant of the simulation.
     ///
     /// @param fullMinimums the minimum counts for the seeds of the full tier
-    static void check(Seeds seeds, LongFunction<Simulation.Result> simulation, Map<String, Long> fullMinimums) {
+    /// @param rareSeeds seeds that reach a case which a short range can miss. They run only if a count is too low
+    static void check(
+            Seeds seeds,
+            LongFunction<Simulation.Result> simulation,
+            Map<String, Long> fullMinimums,
+            long... rareSeeds) {
         Map<String, Long> minimums = new TreeMap<>(fullMinimums);
         minimums.replaceAll((_, minimum) -> seeds.minimum(minimum));
-        assertCovers(runAll(seeds, simulation), minimums);
+        Verdicts judged = runAll(seeds, simulation);
+        for (long rare : rareSeeds) {
+            if (!judged.tooFew(minimums).isEmpty() && seeds.stream().noneMatch(seed -> seed == rare)) {
+                judged.addAll(verdictsOfPassed(simulation.apply(rare)));
+            }
+        }
+        assertCovers(judged, minimums);
     }
 
     private static void assertCovers(Verdicts judged, Map<String, Long> minimums) {

@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A plain write that [must read first][CoordinatorSettings#mustReadFirst] begins here, unless [Runs] serves it. It
 /// can also come from the fast route ([WriteMachine]). If it already has events, the acknowledgements of its quorum
-/// replace the read of step 1, and step 2 repeats the write ([FirstRound]).
+/// replace the read of step 1, and step 2 repeats the write if necessary ([FirstRound]). Step 3 always follows.
 ///
 /// If a script uses undeclared keys, step 2 has no effect, and steps 1 and 2 are repeated with them ([KeyDiscovery]).
 ///
@@ -362,7 +362,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
                     .remember(key.key(), rows != null && key.object().hasRows());
             task.keyRequests().cleanups().consider(key.key(), key.object(), ticket, now);
             lastEvent = key.isChanged() ? key.lastEventAfter(lastEvent) : lastEvent;
-            if (quorums.write() != null && (key.isChanged() || (!work.hasBegun() && isReadButNotHeld(key)))) {
+            if (quorums.write() != null && (key.isChanged() || work.hasBegun() || isReadButNotHeld(key))) {
                 unstored.put(key.key(), key);
                 waiting.add(key.key());
             }

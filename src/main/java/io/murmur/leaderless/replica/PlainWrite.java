@@ -60,7 +60,9 @@ final class PlainWrite {
 
     private @Nullable Refusal complete(FirstRound first) {
         result = first.resultOf(mutation, draft.current(key), terms);
-        return draft.apply(key, mutation, first.past());
+        return first.needsSecondEvent(request.operation(), draft.current(key))
+                ? draft.apply(key, mutation, first.past())
+                : null;
     }
 
     private @Nullable Refusal applyToRows(ElementChange change) {

@@ -103,6 +103,48 @@ class TwoRoutesTest {
         assertEquals(List.of("0", "1"), resultOf(history, false, Safeguards.without(Safeguard.SUPERSEDE_ROUND)));
     }
 
+    /// The later command sees the value before the `SET` has its quorum, which then knows more than `a` has sent. A
+    /// second event would also escape a `PERSIST` or `DEL` in a linked region that has only the first one.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        b PERSIST k                     | 1
+        cut a;b PERSIST k;join          | 1
+        cut a;b PEXPIREAT k @900;join   | 1 @900
+        b DEL k                         | none
+        cut a;b DEL k;join              | none
+        cut a;b SET k 2;join            | 2
+        """)
+    void aSetDoesNotUndoACommandThatHasSeenItsValue(String later, String shown) {
+        int ticket = nodes.submit("a SET k 1 PXAT @500");
+        nodes.deliverUntil(ReplicaReply.Stored.class::isInstance);
+        nodes.overtake("exchange;" + later);
+        nodes.run("");
+        assertEquals(List.of("OK", shown, shown), List.of(nodes.replyTo(ticket), nodes.shownAt("a"), nodes.shown()));
+    }
+
+    /// Only `b` has the `DEL`, which is all that hides the older value of `c`.
+    @Test
+    void aSetWithoutASecondEventReplicatesWhatHasReplacedIt() {
+        nodes.run("cut a;b SET k old;join");
+        int ticket = nodes.submit("a SET k new");
+        nodes.deliverUntil(ReplicaReply.Stored.class::isInstance);
+        nodes.overtake("cut c;exchange;cut b;b DEL k;join");
+        nodes.run("");
+        assertEquals(
+                List.of("OK", "none", "none"), List.of(nodes.replyTo(ticket), nodes.shownAt("a"), nodes.shownAt("c")));
+    }
+
+    @Test
+    void aSetReplacesAnOlderValueAlthoughALaterCommandHasSeenBoth() {
+        nodes.run("cut a;b SET k old;join");
+        nodes.submit("a SET k new");
+        nodes.deliverUntil(ReplicaReply.Stored.class::isInstance);
+        nodes.overtake("exchange;b PEXPIREAT k @900");
+        nodes.run("");
+        assertEquals("new", nodes.shown());
+        assertEquals(1, nodes.objectAt("b").siblings().size());
+    }
+
     /// The text that refuses the increment at `a` has already been replaced at a quorum.
     @Test
     void aRefusalInARunIsConfirmedByASecondRead() {

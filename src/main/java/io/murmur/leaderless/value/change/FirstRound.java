@@ -2,6 +2,7 @@ package io.murmur.leaderless.value.change;
 
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.ObjectMerge;
+import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
@@ -15,7 +16,7 @@ import java.util.Objects;
 ///
 /// The general route then writes it again, so that it supersedes [#past], and gives it the reply that it would have had
 /// on the quorum's state. No contents of the key can refuse such a write. Other writes have read a quorum before, and
-/// need no second round.
+/// need no second round. A value that only later writes have met is [not written again][#needsSecondEvent].
 ///
 /// @param applied the events of the write, followed by those that they have superseded. Empty if an earlier attempt
 ///     has created them
@@ -43,6 +44,31 @@ public record FirstRound(
     /// Returns the history that the write may supersede. Later writes of other clients are not part of it.
     public CausalPast past() {
         return written.past().merge(reported.past());
+    }
+
+    /// Returns whether the write must get a second event. A value needs none if `current` has merged [#past],
+    /// and the quorum knew more only because of later writes. It then suffices to replicate `current`.
+    ///
+    /// A second event would undo those writes, and also each `DEL` or `PERSIST` that sees only the first event.
+    public boolean needsSecondEvent(OperationId operation, StoredObject current) {
+        return !current.context().dominates(past().context())
+                || written.siblings().stream()
+                        .noneMatch(event -> event.isPlainValue()
+                                && event.operation().equals(operation)
+                                && holdsNothingOlder(current, event.dot()));
+    }
+
+    /// Returns whether `object`, which knows of the value `event`, has nothing left that this value must replace.
+    ///
+    /// Only an expiry event records what its writer had seen. If the value is gone, some sibling has replaced it,
+    /// but the others may be older. That does no harm if all of them are deletes.
+    static boolean holdsNothingOlder(StoredObject object, Dot event) {
+        List<Sibling> siblings = object.siblings();
+        if (object.holds(event)) {
+            return siblings.stream().allMatch(sibling -> sibling.dot().equals(event) || sibling.expiryCovers(event));
+        }
+        return (siblings.size() == 1 && siblings.getFirst().isPlainValue())
+                || (!siblings.isEmpty() && siblings.stream().allMatch(Sibling::isDelete));
     }
 
     /// Returns the state of the quorum without this write.

@@ -18,7 +18,8 @@ public final class UnseenBySender {
     /// Returns an empty object if the sender knows enough. Otherwise returns the object that the replica held before.
     ///
     /// If the sender has sent a repair or a plain value, the result has only the causal history, without siblings.
-    /// A `SET` has to supersede the other values, but need not see them.
+    /// A `SET` has to supersede the other values, but need not see them. The exception is a replica that knows more
+    /// only because of later writes. It reports its object, so that the `SET` does not undo them.
     ///
     /// @param before the object that the replica held before the merge
     /// @param merged the object that it holds now
@@ -33,7 +34,7 @@ public final class UnseenBySender {
         if (event != null && !event.isPlainValue()) {
             return before;
         }
-        return historyOf(merged.past());
+        return event != null && FirstRound.holdsNothingOlder(merged, event.dot()) ? merged : historyOf(merged.past());
     }
 
     private static StoredObject historyOf(CausalPast past) {
