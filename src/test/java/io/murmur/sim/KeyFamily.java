@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A few keys between which one client moves values, one command after the other and in one region. Each value, called
 /// a *token*, is unique and is never deleted or overwritten. The client stops after a write with an unknown outcome.
+/// It also stops when its region is rebuilt. A rebuild can undo acknowledged moves, so a key that the client takes for
+/// empty may hold tokens again.
 final class KeyFamily {
     enum Kind {
         /// `RENAME` of strings.
@@ -46,6 +48,7 @@ final class KeyFamily {
     private final Kind kind;
     private final boolean hasCycles;
     private final SimRegion region;
+    private final int rebuildsAtStart;
     private final SplittableRandom random;
     private final Supplier<OperationId> ids;
     private final Verdicts verdicts;
@@ -62,6 +65,7 @@ final class KeyFamily {
         this.kind = Kind.values()[random.nextInt(Kind.values().length)];
         this.hasCycles = random.nextInt(3) == 0;
         this.region = region;
+        this.rebuildsAtStart = region.rebuilds();
         this.random = random;
         this.ids = ids;
         this.verdicts = verdicts;
@@ -78,7 +82,11 @@ final class KeyFamily {
     }
 
     boolean isActive() {
-        return !hasStopped && !region.isLost();
+        return !hasStopped && !region.isLost() && !wasRebuilt();
+    }
+
+    private boolean wasRebuilt() {
+        return region.rebuilds() != rebuildsAtStart;
     }
 
     List<Key> keys() {
@@ -215,13 +223,17 @@ final class KeyFamily {
     /// A `passive` client waits until all replicas have its write. On old values, its next command could overwrite a
     /// token.
     private void submit(ClientOperation operation, Consumer<Outcome> whenDone) {
+        if (wasRebuilt()) {
+            // A real `RENAME` ends here too, because the node that executes it restarts.
+            return;
+        }
         ScriptedCluster cluster = region.cluster();
         isBusy = true;
         if (cluster.shape().isPassive() && !region.isLost() && isAnyReplicaOutdated()) {
             cluster.world().after(20 * World.MILLI, () -> submit(operation, whenDone));
             return;
         }
-        cluster.submit(random.nextInt(cluster.size()), operation, outcome -> {
+        region.submit(random.nextInt(cluster.size()), operation, outcome -> {
             isBusy = false;
             whenDone.accept(outcome);
         });

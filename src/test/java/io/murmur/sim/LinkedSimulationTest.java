@@ -74,6 +74,14 @@ class LinkedSimulationTest {
         assertEquals(List.of(), verdicts.tooFew(Map.of("links.movedValues", seeds.minimum(3_000))));
     }
 
+    /// A rebuild undoes a `RENAME`. If the client went on, it would overwrite the tokens under their old name.
+    @Test
+    @Full
+    void movingClientStopsWhenItsRegionIsRebuilt() {
+        LinkedRun.Result result = SeedPool.get(() -> LinkedRun.runWithMoves(11_520_081, Safeguards.ALL));
+        assertEquals(List.of(), result.violations(), result::report);
+    }
+
     @Test
     @Full
     void detectsSourceOfMoveThatOvertakesItsTarget() {
