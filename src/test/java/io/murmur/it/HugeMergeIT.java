@@ -1,6 +1,7 @@
 package io.murmur.it;
 
 import static io.murmur.testing.Await.await;
+import static io.murmur.testing.Await.awaitValue;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.MurmurFleet;
@@ -161,7 +162,11 @@ final class HugeMergeIT {
         int length = Integer.parseInt(call(fleet, 2, "LLEN", KEY));
         assertTrue(acknowledged.size() > count && length <= 2 * count, () -> acknowledged.size() + ", " + length);
         for (String element : acknowledged) {
-            String position = call(fleet, 2, "LPOS", KEY, element);
+            // A pause of the node can make one read exceed its time limit.
+            String position = awaitValue(
+                    "LPOS ends in time",
+                    () -> call(fleet, 2, "LPOS", KEY, element),
+                    reply -> !reply.contains("too much work"));
             assertTrue(position.matches("\\d+"), () -> element.charAt(0) + " is at " + position);
         }
     }
