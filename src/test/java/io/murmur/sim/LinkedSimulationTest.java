@@ -82,6 +82,15 @@ class LinkedSimulationTest {
         assertEquals(List.of(), result.violations(), result::report);
     }
 
+    /// A node is backed up between the snapshot of its region and the reset, and loses its disk afterwards.
+    @Test
+    @Full
+    void resetOfRegionIncludesItsBackups() {
+        LinkedRun.Result result = SeedPool.get(() -> LinkedRun.run(11_600_057, Safeguards.ALL));
+
+        assertEquals(List.of(), result.violations(), result::report);
+    }
+
     @Test
     @Full
     void detectsSourceOfMoveThatOvertakesItsTarget() {

@@ -288,12 +288,15 @@ final class SimDisk {
         backup = durable.copy();
     }
 
-    /// Takes a snapshot of the device, and returns the action that puts it back.
+    /// Takes a snapshot of the device and its backup, and returns the action that puts both back. A later backup would
+    /// prove to the other nodes that they were put back, and they would stop.
     Runnable snapshot() {
         Content copy = durable.copy();
+        Content earlierBackup = backup;
         return () -> {
             inFlight.clear();
             durable = copy.copy();
+            backup = earlierBackup;
         };
     }
 
