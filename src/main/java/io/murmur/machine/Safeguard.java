@@ -50,6 +50,9 @@ public enum Safeguard {
     KEEP_EXPIRED_VALUES,
     /// Expired values are dropped only after a read that meets every write quorum. Protects: G14.
     READ_RENEWALS_BEFORE_CLEANUP,
+    /// Expired values are dropped only from an object that has what all linked replicas had. Protects: G14 across
+    /// regions.
+    CLEANUP_ASKS_LINKED,
     /// An expiry event does not extend values that had expired, here or elsewhere. Protects: G14.
     EXPIRE_SPARES_EXPIRED,
     /// An expiry event names the expired values that are newer than a live one, instead of dropping them. Protects:

@@ -367,6 +367,7 @@ class ActiveReplicationSimulationTest {
                     SALVAGE_ACCOUNTS_FOR_GAPS,
                     KEEP_EXPIRY_OF_HELD_VALUE,
                     CONVERT_UNLINKED,
+                    CLEANUP_ASKS_LINKED,
                     SPOOL_UNTIL_WHOLE,
                     SPOOL_ON_ALL_REPLICAS,
                     REBUILD_FENCES_OLD_DATA,

@@ -36,6 +36,11 @@ public final class LinkedPair {
         regions.get(region).cutTo(regions.get(1 - region));
     }
 
+    /// See [SimRegion#holdPulls].
+    void holdPulls() {
+        regions.forEach(SimRegion::holdPulls);
+    }
+
     public void breakLinkOf(int region, int node) {
         Objects.requireNonNull(cluster(region).nodes().get(node).links()).setBroken(true);
     }

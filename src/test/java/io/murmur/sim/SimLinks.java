@@ -9,6 +9,7 @@ import io.murmur.cluster.linked.LinkRules;
 import io.murmur.cluster.linked.LinkView;
 import io.murmur.cluster.linked.RegionHeartbeat;
 import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.operation.message.Envelope;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.Message;
@@ -193,6 +194,9 @@ final class SimLinks {
     }
 
     void send(NodeId to, Message message) {
+        if (region.holdsPulls() && message instanceof SyncMessage) {
+            return;
+        }
         var stamp = new Relayed.Stamp(node.introduction().boot(), node.report().synced());
         Relayed relayed = Relayed.of(node.known(), to, message, stamp);
         for (SimRegion other : region.all()) {

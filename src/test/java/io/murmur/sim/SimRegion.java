@@ -51,6 +51,7 @@ final class SimRegion {
     private long mapEpochAtRebuild;
     private Links links = Links.NONE;
     private boolean isLost;
+    private boolean holdsPulls;
     private boolean awaitsRebuild;
     private @Nullable SimWan wan;
 
@@ -194,6 +195,15 @@ final class SimRegion {
 
     void cutTo(SimRegion other) {
         cutOff.add(other);
+    }
+
+    /// Loses the messages with which this region exchanges data from now on. Its nodes still answer other requests.
+    void holdPulls() {
+        holdsPulls = true;
+    }
+
+    boolean holdsPulls() {
+        return holdsPulls;
     }
 
     void heal() {

@@ -10,10 +10,12 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /// A coordinator's queue of keys that hold both live and expired values. Each key waits for a [DropExpired] write,
-/// which removes the expired values.
+/// which removes the expired values. In a linked cluster it waits twice, before and after [LinkedRenewals].
 ///
 /// The queue is not durable, and a key leaves it even if too few replicas are reachable. Its next write adds it again.
 final class Cleanups {
@@ -24,7 +26,15 @@ final class Cleanups {
 
     private static final int KEYS_MAX = 1_024;
 
-    private final SequencedMap<Key, Long> dueNanos = new LinkedHashMap<>();
+    /// A key whose time has come.
+    ///
+    /// @param hasAskedLinked whether the write waits for the renewals of the linked regions
+    record Due(Key key, DropExpired write, boolean hasAskedLinked) {}
+
+    /// @param write null until the linked regions have been asked
+    private record Waiting(long dueNanos, @Nullable DropExpired write) {}
+
+    private final SequencedMap<Key, Waiting> queue = new LinkedHashMap<>();
     private final Conversions conversions;
 
     Cleanups(Conversions conversions) {
@@ -42,22 +52,31 @@ final class Cleanups {
         } else {
             conversions.considerRead(key, object, now);
         }
-        if (dueNanos.size() < KEYS_MAX && DropExpired.isDue(object, now.wallMillis())) {
-            dueNanos.putIfAbsent(key, now.nanosAfterMillis(GRACE_MILLIS));
+        if (queue.size() < KEYS_MAX && DropExpired.isDue(object, now.wallMillis())) {
+            queue.putIfAbsent(key, new Waiting(now.nanosAfterMillis(GRACE_MILLIS), null));
         }
     }
 
+    /// Queues a key again when the linked regions have replied. The wait lets their latest writes arrive.
+    void resume(Key key, DropExpired write, Now now) {
+        queue.putLast(key, new Waiting(now.nanosAfterMillis(GRACE_MILLIS), write));
+    }
+
     boolean isEmpty() {
-        return dueNanos.isEmpty() && conversions.isEmpty();
+        return queue.isEmpty() && conversions.isEmpty();
     }
 
     boolean isDue(Now now) {
-        return !dueNanos.isEmpty() && now.hasReached(dueNanos.firstEntry().getValue());
+        return !queue.isEmpty() && now.hasReached(queue.firstEntry().getValue().dueNanos());
     }
 
-    /// Removes the next key that is due, and returns its write.
-    ClientOperation.Put next(Now now) {
-        return putOf(dueNanos.pollFirstEntry().getKey(), new DropExpired(now.wallMillis() - GRACE_MILLIS));
+    /// Removes the next key that is due.
+    Due next(Now now) {
+        Map.Entry<Key, Waiting> first = queue.pollFirstEntry();
+        DropExpired write = first.getValue().write();
+        return write == null
+                ? new Due(first.getKey(), new DropExpired(now.wallMillis() - GRACE_MILLIS), false)
+                : new Due(first.getKey(), write, true);
     }
 
     static ClientOperation.Put putOf(Key key, Mutation write) {

@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterMachine;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.leaderless.conversion.Conversions;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
@@ -340,13 +341,24 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// acknowledged renewal of the expired values.
     private void startCleanups(Now now) {
         while (!cleanups.isFull() && keyRequests.cleanups().isDue(now)) {
-            ClientOperation.Put put = keyRequests.cleanups().next(now);
+            Cleanups.Due due = keyRequests.cleanups().next(now);
+            ClientOperation.Put put = Cleanups.putOf(due.key(), due.write());
             Target target = targets.of(put, cleanups.nextCorrelation());
-            startInternal(
-                    put,
-                    target,
-                    ExecutionQuorums.ofCleanup(put.key(), target, targets.writeLevel(put, target), targets),
-                    now);
+            LinkedClusters linked = targets.cluster().linked();
+            if (linked.isEmpty()
+                    || due.hasAskedLinked()
+                    || !settings.safeguards().has(Safeguard.CLEANUP_ASKS_LINKED)) {
+                startInternal(
+                        put,
+                        target,
+                        ExecutionQuorums.ofCleanup(put.key(), target, targets.writeLevel(put, target), targets),
+                        now);
+            } else if (linked.areSettled(target.partition())) {
+                var request =
+                        new LinkedRenewals(target, due, linked.replicasOf(target.partition()), keyRequests.cleanups());
+                out.setTrace(null);
+                start(cleanups, target, request, now);
+            }
         }
     }
 
@@ -385,8 +397,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Ends an internal write whose epoch is over, as its deadline would, because the replicas refuse its requests. It
     /// does not continue in the new epoch, since its quorums were selected for the old one.
     private void tickInternal(RequestMachine write, Now now) {
-        Ticket ticket = Objects.requireNonNull(write.ticket());
-        if (!write.isDone() && write.maySwitchEpoch() && targets.isOutdated(ticket.target())) {
+        Ticket ticket = write.ticket();
+        if (ticket == null) {
+            write.tick(now, out);
+        } else if (!write.isDone() && write.maySwitchEpoch() && targets.isOutdated(ticket.target())) {
             beginTraceStep(ticket);
             write.end(now, out);
         } else {

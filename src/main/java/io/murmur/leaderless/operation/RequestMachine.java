@@ -19,6 +19,7 @@ sealed interface RequestMachine
                 PushMachine,
                 RowSync,
                 GapMachine,
+                LinkedRenewals,
                 ForwardMachine,
                 WaitMachine {
 

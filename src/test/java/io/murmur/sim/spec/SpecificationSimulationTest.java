@@ -171,6 +171,14 @@ class SpecificationSimulationTest {
                 List.of());
     }
 
+    /// In this seed, a region reads a hash during a cut, after a field has expired that the other one has renewed.
+    @Test
+    void regionKeepsAFieldThatAnotherMayHaveRenewed() {
+        Findings findings = RegionRun.run(11_740_299, Safeguards.ALL);
+
+        assertEquals(List.of(), findings.kinds(), findings::report);
+    }
+
     @Test
     void findsPartsOfWritesInAnotherRegionIfNoSpoolHoldsThem() {
         var off = Safeguards.without(Safeguard.SPOOL_UNTIL_WHOLE);

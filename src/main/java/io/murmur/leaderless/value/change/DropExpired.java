@@ -17,11 +17,17 @@ import org.jspecify.annotations.Nullable;
 /// The replica must have merged every renewal that was acknowledged until some time after `upToMillis`.
 ///
 /// @param upToMillis the time up to which values must have expired
-public record DropExpired(long upToMillis) implements Mutation.Recorded {
+/// @param hasRenewals selects the objects that have those renewals from the linked regions too
+public record DropExpired(long upToMillis, Predicate<StoredObject> hasRenewals) implements Mutation.Recorded {
 
     /// Up to this many expired sums are left in place, because they take little space and removing them takes work.
     /// Each window of a rate limiter leaves one.
     private static final int SUMS_MAX = 3;
+
+    /// Creates the write for a cluster without links.
+    public DropExpired(long upToMillis) {
+        this(upToMillis, _ -> true);
+    }
 
     /// Returns whether an object has expired values that should be removed.
     public static boolean isDue(StoredObject object, long wallMillis) {
@@ -47,7 +53,9 @@ public record DropExpired(long upToMillis) implements Mutation.Recorded {
 
     @Override
     public @Nullable Refusal refusalOf(StoredObject current, Terms terms) {
-        return current.holdsExpiredAt(upToMillis) && current.isAliveAt(terms.wallMillis()) ? null : Refusal.NO_SUCH_KEY;
+        return current.holdsExpiredAt(upToMillis) && current.isAliveAt(terms.wallMillis()) && hasRenewals.test(current)
+                ? null
+                : Refusal.NO_SUCH_KEY;
     }
 
     @Override

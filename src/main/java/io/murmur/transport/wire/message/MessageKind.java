@@ -363,7 +363,7 @@ public enum MessageKind {
     }
 
     /// Returns whether a node of a linked cluster may send this kind. Those are the messages of pulls, of purges, of
-    /// `murmur verify` and of `WAIT`.
+    /// cleanups, of `murmur verify` and of `WAIT`.
     public boolean crossesLinks() {
         return switch (this) {
             case UNPUSHED,
