@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.OpenTrees;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
@@ -19,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -38,7 +42,10 @@ final class OpenTreesTest {
 
     private static final class Store implements StoredKeys, CommandEnvironment {
         private final Map<Key, Item> rows = new TreeMap<>();
+        private final Map<Key, OpenTrees.Version> versions = new TreeMap<>();
+        private final Set<Key> uncommitted = new TreeSet<>();
         private final @Nullable OpenTrees trees;
+        private long lastIndex;
         private int reads;
         private int failingRead = -1;
         private boolean correctsCounts = true;
@@ -53,7 +60,24 @@ final class OpenTreesTest {
             if (reads++ == failingRead) {
                 throw new ReadFailure();
             }
-            return rows.get(key);
+            Item item = rows.get(key);
+            OpenTrees.Version version = uncommitted.contains(key) ? null : versions.get(key);
+            return trees == null || item == null || version == null ? item : trees.withKeptRoot(key, item, version);
+        }
+
+        /// Replaces the changed roots by copies, as a leader does when it moves them out of the heap.
+        private void commit() {
+            var version = new OpenTrees.Version(this, ++lastIndex);
+            for (Key key : uncommitted) {
+                Item item = rows.get(key);
+                if (trees != null && item != null && item.content() instanceof Content.Head(var type, var head)) {
+                    trees.onCommitted(key, item, version);
+                    Value copy = Value.ofOwned(head.bytes().clone());
+                    rows.put(key, item.withContent(new Content.Head(type, copy)));
+                }
+                versions.put(key, version);
+            }
+            uncommitted.clear();
         }
 
         @Override
@@ -92,6 +116,7 @@ final class OpenTreesTest {
         private Reply run(List<Request> commands) {
             Reply reply = runAndDiscard(commands);
             lastChanges.forEach((key, item) -> rows.compute(key, (_, _) -> item));
+            uncommitted.addAll(lastChanges.keySet());
             return reply;
         }
 
@@ -177,6 +202,9 @@ final class OpenTreesTest {
             }
             List<Request> commands = transaction(random, grows);
             assertEquals(reading.run(commands), reusing.run(commands), "round " + round);
+            if (round % 3 == 0) {
+                reusing.commit();
+            }
         }
         assertTrue(failures > 50, failures + " failures");
         // From here on, both stores read the rows.
@@ -195,6 +223,37 @@ final class OpenTreesTest {
         }
         assertEquals(1, reusing.reads);
         assertTrue(reading.reads >= 3);
+    }
+
+    @Test
+    void keepsThePagesAcrossCommitsUntilACommandOnlyReads() {
+        fill();
+        reusing.run("HSET h 7 a");
+        reusing.commit();
+
+        reusing.run("HSET h 7 b");
+        assertEquals(1, reusing.reads);
+        reusing.commit();
+        assertEquals(Reply.array(Reply.bulk("b")), reusing.run("HGET h 7"));
+        assertEquals(1, reusing.reads);
+
+        reusing.run("HSET h 7 c");
+        assertTrue(reusing.reads >= 3);
+    }
+
+    @Test
+    void ignoresThePagesOfAnotherVersionWithTheSameRoot() {
+        fill();
+        reusing.run("HSET h 7 old");
+        reusing.commit();
+        reading.run("HSET h 7 new");
+        Key key = Key.of("h");
+        assertEquals(reusing.rows.get(key), reading.rows.get(key));
+
+        reusing.rows.putAll(reading.rows);
+        reusing.versions.put(key, new OpenTrees.Version(reading, reusing.lastIndex));
+
+        assertEquals(Reply.array(Reply.bulk("new")), reusing.run("HGET h 7"));
     }
 
     /// The discarded command replaces a value, so its root has the same bytes as the stored one.

@@ -693,8 +693,7 @@ public final class GroupReplica {
             leaderTerm = null;
         }
         if (leaderTerm == null && raft.isLeader()) {
-            leaderTerm =
-                    new LeaderTerm(raft, engine, rows, patches, state(), settings, seenCommands, random, step.now());
+            leaderTerm = new LeaderTerm(raft, engine, rows, patches, state(), settings, seenCommands, random, step);
         }
         // Apply nothing while a fetched snapshot waits to be stored. It may be older than the commit index of the
         // local log.

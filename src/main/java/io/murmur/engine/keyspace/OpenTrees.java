@@ -13,10 +13,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - **A tree is valid only for the exact array that its last save wrote as the root.** Every change of a collection
 ///   writes a new array, so that array determines all pages. Equal bytes are not enough, because a changed leaf may
-///   leave the bytes of the root as they were. A tree is therefore reused only while its root is in the heap, which is
-///   normally until the change is committed.
+///   leave the bytes of the root as they were.
 /// - **A command takes a tree away, and returns it only without unsaved changes.** If the command's workspace is
 ///   discarded after a save, no later command finds that root, and the tree is never used again.
+///
+/// A committed root is stored outside the heap, and comes back as another array. So a tree also remembers the
+/// [Version] in which its root was committed, until the next command takes it. A write then saves a new root. After a
+/// read the tree is not used again, because the followers have not checked the pages that the read has added.
 public final class OpenTrees {
 
     private static final long BYTES_MAX = 2 << 20;
@@ -29,7 +32,14 @@ public final class OpenTrees {
     /// @param innerBytes an upper estimate of the memory of the attached pages
     record Tree(Page root, @Nullable Page leaf, long innerBytes) {}
 
-    private record KeptTree(Tree tree, long bytes) {}
+    /// Identifies a committed row.
+    ///
+    /// @param leader stands for a term of one group, because the trees of all groups are kept together
+    /// @param index the index of the entry that wrote the row
+    public record Version(Object leader, long index) {}
+
+    /// @param version null unless the root has been committed since the last command
+    private record KeptTree(Tree tree, long bytes, @Nullable Version version) {}
 
     /// The trees in the order in which they were returned.
     private final Map<Key, KeptTree> trees = new LinkedHashMap<>();
@@ -51,12 +61,33 @@ public final class OpenTrees {
         long rootBytes = tree.root().memoryBytes() - (tree.root().isLeaf() ? tree.root().stored.length : 0);
         long treeBytes = key.length() + rootBytes + tree.innerBytes() + (leaf == null ? 0 : leaf.memoryBytes());
         if (treeBytes <= BYTES_MAX) {
-            KeptTree replaced = trees.put(key, new KeptTree(tree, treeBytes));
+            KeptTree replaced = trees.put(key, new KeptTree(tree, treeBytes, null));
             bytes += treeBytes - (replaced == null ? 0 : replaced.bytes());
             while (bytes > BYTES_MAX || trees.size() > TREES_MAX) {
                 remove(trees.keySet().iterator().next());
             }
         }
+    }
+
+    /// Records that the item of a key has been committed.
+    @SuppressWarnings("ReferenceEquality")
+    public void onCommitted(Key key, Item item, Version version) {
+        KeptTree kept = trees.get(key);
+        if (kept != null && kept.tree().root().stored == item.content().value().bytes()) {
+            trees.put(key, new KeptTree(kept.tree(), kept.bytes(), version));
+        }
+    }
+
+    /// Returns an item that equals a committed one. Its root is that of the key's tree, if the tree has this version.
+    public Item withKeptRoot(Key key, Item stored, Version version) {
+        KeptTree kept = trees.get(key);
+        if (kept == null || !version.equals(kept.version())) {
+            return stored;
+        }
+        Value root = Value.ofOwned(kept.tree().root().stored);
+        return stored.content() instanceof Content.Head(var type, var head) && head.equals(root)
+                ? stored.withContent(new Content.Head(type, root))
+                : stored;
     }
 
     private @Nullable Tree remove(Key key) {

@@ -38,7 +38,6 @@ import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
-import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
@@ -196,7 +195,7 @@ public final class LeaderTerm {
             GroupSettings settings,
             SeenCommands seenCommands,
             RandomGenerator random,
-            Now now) {
+            GroupStep step) {
         Invariant.check(raft.isLeader() && !raft.hasWrongRows(), "only a leader that trusts its rows may serve");
         this.term = raft.term();
         this.raft = raft;
@@ -207,10 +206,11 @@ public final class LeaderTerm {
         this.patchReader = patchReader;
         this.replies = new PendingReplies(raft, settings);
         this.waitQueues = new WaitQueues(engine);
-        this.locks = new LockTable(safeguards, now);
+        this.locks = new LockTable(safeguards, step.now());
         this.snapshots = new SnapshotSender(raft, rows, safeguards);
         Flushes flushes = new Flushes(raft, rows, locks);
-        this.newest = new NewestState(raft, rows, state.wallMillis(), locks, flushes, settings, random);
+        this.newest =
+                new NewestState(raft, rows, state.wallMillis(), locks, flushes, settings, random, step.openTrees());
         this.retries = new RetryRules(term, state.results(), seenCommands, safeguards);
         CommandEnvironment environment = settings.environment();
         if (environment.mayShareTransactions()) {

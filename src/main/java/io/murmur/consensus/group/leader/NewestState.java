@@ -53,6 +53,10 @@ final class NewestState {
     private final Safeguards safeguards;
     private final RandomGenerator random;
     private final CheckWriter checks;
+    private final @Nullable OpenTrees openTrees;
+
+    /// Stands for this term in [#openTrees], which outlives it.
+    private final Object identity = new Object();
 
     /// The overlay on the committed rows: the keys that uncommitted entries or the open batch change.
     private final Map<Key, UncommittedItem> uncommittedItems = new LinkedHashMap<>();
@@ -75,7 +79,8 @@ final class NewestState {
             LockTable locks,
             Flushes flushes,
             GroupSettings settings,
-            RandomGenerator random) {
+            RandomGenerator random,
+            @Nullable OpenTrees openTrees) {
         this.inheritedIndex = raft.lastIndex();
         this.raft = raft;
         this.rows = rows;
@@ -85,6 +90,7 @@ final class NewestState {
         this.settings = settings;
         this.safeguards = settings.safeguards();
         this.random = random;
+        this.openTrees = openTrees;
         this.checks = new CheckWriter(raft, settings.environment());
     }
 
@@ -115,6 +121,10 @@ final class NewestState {
         UncommittedItem latest = uncommittedItems.get(key);
         if (latest != null && latest.index() == index) {
             uncommittedItems.remove(key);
+            Item item = latest.item();
+            if (openTrees != null && item != null && item.content().hasPages()) {
+                openTrees.onCommitted(key, item, new OpenTrees.Version(identity, index));
+            }
         }
     }
 
@@ -242,7 +252,13 @@ final class NewestState {
             // The row is from an unfinished snapshot transfer. After a recovery, its index can be beyond the log.
             dependOn(Math.min(row.index(), inheritedIndex));
         }
-        return row == null ? null : row.item();
+        return row == null ? null : withKeptRoot(key, row);
+    }
+
+    private Item withKeptRoot(Key key, Row row) {
+        return openTrees != null && row.item().content().hasPages()
+                ? openTrees.withKeptRoot(key, row.item(), new OpenTrees.Version(identity, row.index()))
+                : row.item();
     }
 
     /// Returns whether a stored row is newer than the commit index. The overlay lacks its key if the patches that led
