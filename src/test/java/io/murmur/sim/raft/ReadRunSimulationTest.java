@@ -33,7 +33,7 @@ final class ReadRunSimulationTest {
 
     @Full
     @ParameterizedTest
-    @EnumSource(names = {"READ_RUN_FOLLOWS_EARLIER", "FOLLOWER_RUN_CHECKS_LOG"})
+    @EnumSource(names = {"READ_RUN_FOLLOWS_EARLIER", "FOLLOWER_RUN_CHECKS_LOG", "READ_INDEX_COVERS_EARLY_REPLIES"})
     void detectsAMissingRule(Safeguard rule) {
         Safeguards safeguards = Safeguards.without(rule);
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)

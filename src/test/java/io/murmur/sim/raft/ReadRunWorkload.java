@@ -29,6 +29,7 @@ final class ReadRunWorkload {
 
     private static final int PIPELINE_READS = 4;
     private static final int TIMEOUT_MILLIS = 1_000;
+    private static final long BOUND_NANOS = 1;
     private static final long PAUSE_NANOS_MAX = 100 * World.MILLI;
     private static final long GAP_NANOS_MAX = 2 * World.MILLI;
 
@@ -127,11 +128,24 @@ final class ReadRunWorkload {
             pause();
         }
 
+        /// Lets the idle clients of the other nodes read at once. After an early reply, the leader does not know yet
+        /// that the increment is committed.
+        private void readElsewhere() {
+            for (SimulatedClient other : clients) {
+                if (!other.equals(this) && other.key.equals(key) && other.process != 0 && other.open.isEmpty()) {
+                    other.sendPipeline(false);
+                }
+            }
+        }
+
         private void sendPipeline() {
+            sendPipeline(random.nextInt(3) == 0);
+        }
+
+        private void sendPipeline(boolean isIncrement) {
             if (process != node.process()) {
                 return;
             }
-            boolean isIncrement = random.nextInt(3) == 0;
             List<GroupRequest> pipeline = new ArrayList<>();
             boolean isShared = random.nextBoolean();
             for (int i = 0; i < (isIncrement ? 1 : PIPELINE_READS); i++) {
@@ -161,8 +175,11 @@ final class ReadRunWorkload {
                 @Override
                 public void answered(long answered, Reply reply) {
                     if (!(reply instanceof Reply.Failure)) {
-                        accesses.add(
-                                new Access(ownSession, key, isIncrement, valueOf(reply), startNanos, world.nanos(), 1));
+                        accesses.add(new Access(
+                                ownSession, key, isIncrement, valueOf(reply), startNanos, world.nanos(), BOUND_NANOS));
+                    }
+                    if (isIncrement && !isOver) {
+                        world.after(2 * BOUND_NANOS, SimulatedClient.this::readElsewhere);
                     }
                     open.remove(id);
                 }
