@@ -64,6 +64,14 @@ final class SharedClusterPathTest {
     }
 
     @Test
+    void runsOfReadsBehaveLikeSingleReadsAtEveryNode() throws Exception {
+        ReadRunChecks checks = new ReadRunChecks(nodes, "together:run-");
+        checks.seeTheLastWriteAndAreTracked();
+        checks.hideExpiredKeys();
+        checks.respectTheRightsOfTheirUser();
+    }
+
+    @Test
     void localSessionSeesItsWritesAtEveryNode() throws Exception {
         LocalReadChecks.sessionSeesItsWrites(nodes);
     }
