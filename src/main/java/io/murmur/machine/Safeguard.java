@@ -725,8 +725,8 @@ public enum Safeguard {
     /// The effects of a command are replicated as increments and changes of elements, not as the key's new value.
     /// Protects: no lost increments or elements.
     RECORD_EFFECTS,
-    /// Pipelined removals that would empty a collection are not executed as a program. Protects: a concurrent value of
-    /// another type, which the engine's deletion would remove too.
+    /// Pipelined removals that would empty a collection are not executed as a program. Protects: a concurrent `SET`,
+    /// which the engine's deletion would hide under `last-writer`.
     PIPELINE_KEEPS_KEYS,
     /// The score of a `ZADD GT` or `ZADD LT` keeps its condition. Protects: a concurrent worse score does not win.
     KEEP_SCORE_CONDITIONS,

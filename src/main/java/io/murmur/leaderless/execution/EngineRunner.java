@@ -203,7 +203,7 @@ public final class EngineRunner implements CommandRunner {
             Reply reply = VisibleKeys.execute(
                     dependencies.engine(), program.commands(), program.isTransaction(), workspace, program.client());
             workspace.lookups().showScriptCommands();
-            if (program.keepsKeys()
+            if (program.form() == Program.Form.TRANSACTION_THAT_KEEPS_KEYS
                     && recorder.hasDeleted()
                     && dependencies.safeguards().has(Safeguard.PIPELINE_KEEPS_KEYS)) {
                 throw new Aborted("TRYAGAIN", "the commands would delete their key; nothing was done");

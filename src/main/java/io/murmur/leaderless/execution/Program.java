@@ -17,21 +17,19 @@ import org.jspecify.annotations.Nullable;
 
 /// A command, script or transaction for the first replica of its keys, with all that it needs from the client's node.
 ///
-/// @param isTransaction whether the reply is an array with the reply of each command
 /// @param watched the keys that must be unchanged. Otherwise nothing is executed
-/// @param keepsKeys whether the program fails instead of deleting a key. Only a transaction can have this set
-public record Program(
-        List<Request> commands,
-        boolean isTransaction,
-        Client client,
-        List<WatchedKey> watched,
-        Origin origin,
-        boolean keepsKeys) {
+public record Program(List<Request> commands, Form form, Client client, List<WatchedKey> watched, Origin origin) {
 
-    // The first byte of an encoded program.
-    private static final int COMMAND = 0;
-    private static final int TRANSACTION = 1;
-    private static final int TRANSACTION_THAT_KEEPS_KEYS = 2;
+    /// The position of a form is the first byte of an encoded program.
+    public enum Form {
+        COMMAND,
+        /// The reply is an array with the reply of each command.
+        TRANSACTION,
+        /// A transaction that fails instead of deleting a key.
+        TRANSACTION_THAT_KEEPS_KEYS
+    }
+
+    private static final List<Form> FORMS = List.of(Form.values());
 
     /// What the client's node knows when it sends the program.
     ///
@@ -51,7 +49,11 @@ public record Program(
     /// Creates a program that may delete keys.
     public Program(
             List<Request> commands, boolean isTransaction, Client client, List<WatchedKey> watched, Origin origin) {
-        this(commands, isTransaction, client, watched, origin, false);
+        this(commands, isTransaction ? Form.TRANSACTION : Form.COMMAND, client, watched, origin);
+    }
+
+    public boolean isTransaction() {
+        return form != Form.COMMAND;
     }
 
     /// Returns a program with one command that only nodes send.
@@ -72,8 +74,7 @@ public record Program(
     }
 
     public Value encode() {
-        int form = !isTransaction ? COMMAND : keepsKeys ? TRANSACTION_THAT_KEEPS_KEYS : TRANSACTION;
-        BytesWriter out = new BytesWriter(64).u8(form).varint(commands.size());
+        BytesWriter out = new BytesWriter(64).u8(FORMS.indexOf(form)).varint(commands.size());
         for (Request command : commands) {
             out.varint(command.size());
             for (int i = 0; i < command.size(); i++) {
@@ -96,17 +97,16 @@ public record Program(
     /// @throws MalformedBytes when the bytes are not a program
     public static Program decode(Value encoded) {
         BytesReader in = new BytesReader(encoded.bytes());
-        int form = in.count(TRANSACTION_THAT_KEEPS_KEYS);
-        boolean isTransaction = form != COMMAND;
+        Form form = FORMS.get(in.count(FORMS.size() - 1));
         List<Request> commands = readList(in, Program::readCommand);
-        if (!isTransaction && commands.size() != 1) {
+        if (form == Form.COMMAND && commands.size() != 1) {
             throw new MalformedBytes("a program without MULTI has " + commands.size() + " commands");
         }
         var client = new Client(in.count(Key.DATABASES - 1), in.count(1) == 1, readText(in), readText(in));
         List<WatchedKey> watched = readList(in, WatchedKey::readFrom);
         var origin = new Origin(readText(in), in.i64(), in.i64());
         in.expectEnd();
-        return new Program(commands, isTransaction, client, watched, origin, form == TRANSACTION_THAT_KEEPS_KEYS);
+        return new Program(commands, form, client, watched, origin);
     }
 
     /// Returns the number of names and arguments in an encoded program.

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.value.OperationId;
-import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
@@ -155,26 +155,32 @@ class ConcurrentEffectsTest {
     }
 
     @Test
-    void pipelinedRemovalsThatWouldEmptyAKeyChangeNothing() {
-        assertTrue(keepsObjectInPipeline(Safeguards.ALL));
-        assertFalse(keepsObjectInPipeline(Safeguards.without(Safeguard.PIPELINE_KEEPS_KEYS)));
+    void pipelinedRemovalsHideNoConcurrentSet() {
+        assertTrue(showsConcurrentSet(Safeguards.ALL));
+        assertFalse(showsConcurrentSet(Safeguards.without(Safeguard.PIPELINE_KEEPS_KEYS)));
     }
 
-    /// Removes all members of a set that hides a concurrent string.
-    private static boolean keepsObjectInPipeline(Safeguards safeguards) {
+    /// Removes all members of a set in a pipeline, after another replica has replaced the set by a string.
+    private static boolean showsConcurrentSet(Safeguards safeguards) {
         MemoryReplica replica = new MemoryReplica(1, safeguards);
         MemoryReplica other = new MemoryReplica(2, safeguards);
-        other.run(START, "SET k text");
-        replica.run(START + 1, "SADD k a b");
-        replica.mergeFrom(other);
+        replica.run(START, "SADD k a b");
+        other.mergeFrom(replica);
+        other.run(START + 1, "SET k text");
         Key key = Key.of("k");
-        StoredObject before = replica.objectOf(key);
-        List<Request> commands = List.of(Request.of("SREM", "k", "a"), Request.of("SREM", "k", "b"));
-        var program = new Program(commands, true, Client.forDatabase(0), List.of(), Program.Origin.PLAIN, true);
+        var program = new Program(
+                List.of(Request.of("SREM", "k", "a"), Request.of("SREM", "k", "b")),
+                Program.Form.TRANSACTION_THAT_KEEPS_KEYS,
+                Client.forDatabase(0),
+                List.of(),
+                Program.Origin.PLAIN);
 
-        replica.execute(new ClientOperation.Execute(List.of(key), program.encode(), new OperationId(1, 1)), START + 2);
+        replica.execute(new ClientOperation.Execute(List.of(key), program.encode(), new OperationId(1, 9)), START + 2);
 
-        return before.equals(replica.objectOf(key));
+        replica.mergeFrom(other);
+        return !replica.objectOf(key)
+                .visible(ConflictRule.LAST_WRITER, START + 3)
+                .isEmpty();
     }
 
     @Test

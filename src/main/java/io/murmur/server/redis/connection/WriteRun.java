@@ -38,8 +38,8 @@ record WriteRun(List<PendingOperation> writes, ClientOperation operation) {
         ZADD ZINCRBY ZREMRANGEBYRANK ZREMRANGEBYSCORE LPUSH RPUSH LTRIM LREM\
         """.split(" ", -1));
 
-    /// The engine gives these the same meaning too, unless they empty a key. It then deletes the key, and with it a
-    /// concurrent string. So a program with one of them [keeps its keys][Program#keepsKeys].
+    /// The engine gives these the same meaning too, unless they empty a key. It then deletes the key, which under
+    /// `last-writer` also hides a concurrent `SET`. So a program with one of them must keep its keys.
     private static final Set<String> REMOVING_COMMANDS = Set.of("SREM", "HDEL", "ZREM");
 
     private static final Set<String> OVERWRITING_COMMANDS = Set.of("SET", "SETEX", "PSETEX");
@@ -114,14 +114,15 @@ record WriteRun(List<PendingOperation> writes, ClientOperation operation) {
         Key key = Objects.requireNonNull(writes.getFirst().key());
         var program = new Program(
                 writes.stream().map(write -> write.command().request()).toList(),
-                true,
+                writes.stream().anyMatch(WriteRun::removes)
+                        ? Program.Form.TRANSACTION_THAT_KEEPS_KEYS
+                        : Program.Form.TRANSACTION,
                 Client.forDatabase(key.database()),
                 List.of(),
                 new Program.Origin(
                         dependencies.keyEvents().wantedClasses(),
                         dependencies.cluster().clockLeadMillis(),
-                        0),
-                writes.stream().anyMatch(WriteRun::removes));
+                        0));
         return new ClientOperation.Execute(List.of(key), program.encode(), idOf(writes.getFirst()));
     }
 
