@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 ///   discarded after a save, no later command finds that root, and the tree is never used again.
 ///
 /// A committed root is stored outside the heap, and comes back as another array. So a tree also remembers the
-/// [Version] in which its root was committed, until the next command takes it. A write then saves a new root. After a
-/// read the tree is not used again, because the followers have not checked the pages that the read has added.
+/// [Version] in which its root was committed, until the next command takes it. A write then saves a new root. If that
+/// command only reads, the tree is not used again, because no follower has checked the pages that it has added.
 public final class OpenTrees {
 
     private static final long BYTES_MAX = 2 << 20;

@@ -126,7 +126,7 @@ final class NewestKeys implements StoredKeys, Flushes.Leader {
     /// root, which every change of a page has rewritten.
     @Override
     public @Nullable OpenTrees openTrees() {
-        return readKeys == null ? step.openTrees() : null;
+        return readKeys == null ? newest.openTrees() : null;
     }
 
     @Override

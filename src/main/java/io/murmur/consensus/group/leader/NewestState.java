@@ -66,6 +66,9 @@ final class NewestState {
 
     private long readIndex;
 
+    /// Whether the running command has read a page for whose check the next entry has no space.
+    private boolean hasReadUnchecked;
+
     /// Whether the group has a change feed, so that commands must record their effects.
     private boolean hasFeed;
 
@@ -97,6 +100,12 @@ final class NewestState {
     /// Returns the checks of the committed rows that commands have read.
     CheckWriter checks() {
         return checks;
+    }
+
+    /// Returns the trees to which the running command may leave its pages, or null if followers would not check them.
+    @Nullable
+    OpenTrees openTrees() {
+        return hasReadUnchecked ? null : openTrees;
     }
 
     // Changes.
@@ -135,6 +144,7 @@ final class NewestState {
     /// @param readsDisk whether the command waits for the disk, instead of throwing [RowOnDisk]
     NewestKeys openKeys(boolean readsDisk, GroupStep step) {
         checks.beginCommand();
+        hasReadUnchecked = false;
         NewestKeys keys = new NewestKeys(this, settings, readsDisk, step);
         if (!locks.isIdle()) {
             keys.trackReadKeys();
@@ -242,10 +252,12 @@ final class NewestState {
             return latest.item();
         }
         Row row = committedRowOf(key, readsDisk);
-        if (readIndex > 0 && HiddenKeys.isPage(key) && !checks.isFull()) {
+        boolean staysDecoded = readIndex > 0 && HiddenKeys.isPage(key);
+        if (staysDecoded && !checks.isFull()) {
             // The pages below an uncommitted root stay in `OpenTrees`, where a later write uses them without a lookup.
             checks.add(key, row);
         } else {
+            hasReadUnchecked |= staysDecoded;
             checks.onRead(key, row);
         }
         if (row != null && isAheadOfLog(row)) {
