@@ -91,6 +91,7 @@ final class LinksPathTest {
             pushCrossesAsOneElement(east, west);
             sessionAndWaitCross(east, west);
             remoteWritesCauseEvents(east, west);
+            expiredFieldIsDropped(east, west);
             bothSidesWriteDuringACut(east, west, List.of(toEast, toWest));
             rebuildWest(east, west, folder);
         }
@@ -138,6 +139,18 @@ final class LinksPathTest {
             }
             assertTrue(cache.read().contains("invalidate"));
         }
+    }
+
+    /// The west has to ask the replicas of the east first.
+    private static void expiredFieldIsDropped(OperatedNodes east, OperatedNodes west) throws Exception {
+        assertEquals("2", west.ask(1, "HSET", "profile", "brief", "x".repeat(2_000), "lasting", "x"));
+        assertEquals("[1]", west.ask(1, "HPEXPIRE", "profile", "100", "FIELDS", "1", "brief"));
+        awaitReply(east, "[\"lasting\"]", "HKEYS", "profile");
+
+        await("the field is dropped", () -> {
+            assertEquals("0", west.ask(1, "HSET", "profile", "lasting", "y"));
+            return Long.parseLong(west.ask(1, "MEMORY", "USAGE", "profile")) < 2_000;
+        });
     }
 
     private static void bothSidesWriteDuringACut(OperatedNodes east, OperatedNodes west, List<WanProxy> wan)

@@ -36,6 +36,17 @@ public final class LinkedPair {
         regions.get(region).cutTo(regions.get(1 - region));
     }
 
+    /// Starts an empty region with one partition, and links it with only one of the two.
+    void linkThirdRegionOnlyWith(int region) {
+        SimRegion older = regions.get(region);
+        var third =
+                new SimRegion(older.cluster().world(), regions, older.cluster().shape(), 1, false, Safeguards.ALL);
+        third.cluster().pass(ScriptedCluster.DETECTION_MILLIS);
+        older.link(third);
+        third.link(older);
+        await(() -> older.links().includes(third.id()));
+    }
+
     /// See [SimRegion#holdPulls].
     void holdPulls() {
         regions.forEach(SimRegion::holdPulls);

@@ -1,6 +1,7 @@
 package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.murmur.cluster.namespace.ConflictRule;
@@ -20,8 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// A hash expires in the west, and gets a new field there. The west must not drop the expired field while the east
 /// may have renewed it.
@@ -34,9 +33,6 @@ class LinkedRenewalTest {
 
     /// More than a cleanup takes.
     private static final long CLEANUP_MILLIS = 4_000;
-
-    /// A hash with such a value is compared by its digest.
-    private static final int LARGE_BYTES = 70_000;
 
     private final World world = new World(1);
     private long operations;
@@ -52,7 +48,7 @@ class LinkedRenewalTest {
     }
 
     private List<String> fieldsAfterARenewal(Safeguards safeguards) {
-        LinkedPair regions = withExpiringHash(safeguards, 1);
+        LinkedPair regions = withExpiringHash(safeguards);
         regions.cutFrom(EAST);
         regions.cutFrom(WEST);
         write(regions.cluster(EAST), new Mutation.Expire(world.wallMillis() + 60_000));
@@ -63,21 +59,44 @@ class LinkedRenewalTest {
         return storedFields(regions.cluster(EAST));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, LARGE_BYTES})
-    void connectedRegionsDropTheExpiredField(int valueBytes) {
-        LinkedPair regions = withExpiringHash(Safeguards.ALL, valueBytes);
+    @Test
+    void connectedRegionsDropTheExpiredField() {
+        LinkedPair regions = withExpiringHash(Safeguards.ALL);
 
         addAfterExpiry(regions.cluster(WEST));
 
         assertEquals(List.of("new"), storedFields(regions.cluster(EAST)));
     }
 
+    @Test
+    void keyThatTheOtherRegionKeepsWritingIsCleanedToo() {
+        LinkedPair regions = withExpiringHash(Safeguards.ALL);
+        ScriptedCluster west = regions.cluster(WEST);
+        west.pass(LIFETIME_MILLIS);
+
+        for (long end = world.wallMillis() + CLEANUP_MILLIS; world.wallMillis() < end; ) {
+            write(regions.cluster(EAST), put("new"));
+            write(west, put("new"));
+        }
+
+        assertFalse(storedFields(west).contains("old"));
+    }
+
+    /// The west could not ask the third region.
+    @Test
+    void expiredFieldStaysWhileALinkIsMissing() {
+        LinkedPair regions = withExpiringHash(Safeguards.ALL);
+        regions.linkThirdRegionOnlyWith(EAST);
+
+        addAfterExpiry(regions.cluster(WEST));
+
+        assertEquals(List.of("new", "old"), storedFields(regions.cluster(WEST)));
+    }
+
     /// The replicas of the east answer, but the renewal does not arrive.
-    @ParameterizedTest
-    @ValueSource(ints = {1, LARGE_BYTES})
-    void renewalThatHasNotCrossedTheLinkLasts(int valueBytes) {
-        LinkedPair regions = withExpiringHash(Safeguards.ALL, valueBytes);
+    @Test
+    void renewalThatHasNotCrossedTheLinkLasts() {
+        LinkedPair regions = withExpiringHash(Safeguards.ALL);
         ScriptedCluster west = regions.cluster(WEST);
         regions.holdPulls();
         write(regions.cluster(EAST), new Mutation.Expire(world.wallMillis() + 60_000));
@@ -88,10 +107,10 @@ class LinkedRenewalTest {
         assertEquals(List.of("new", "old"), storedFields(west));
     }
 
-    private LinkedPair withExpiringHash(Safeguards safeguards, int valueBytes) {
+    private LinkedPair withExpiringHash(Safeguards safeguards) {
         var shape = new ScriptedCluster.Shape(false, ConflictRule.SIBLINGS, false, false, false);
         var regions = new LinkedPair(world, shape, 1, safeguards);
-        write(regions.cluster(EAST), put("old", valueBytes));
+        write(regions.cluster(EAST), put("old"));
         write(regions.cluster(EAST), new Mutation.Expire(world.wallMillis() + LIFETIME_MILLIS));
         regions.awaitDeliveryFrom(EAST);
         return regions;
@@ -99,7 +118,7 @@ class LinkedRenewalTest {
 
     private void addAfterExpiry(ScriptedCluster region) {
         region.pass(LIFETIME_MILLIS);
-        write(region, put("new", 1));
+        write(region, put("new"));
         region.pass(CLEANUP_MILLIS);
     }
 
@@ -112,9 +131,8 @@ class LinkedRenewalTest {
                 .toList();
     }
 
-    private static Mutation put(String field, int valueBytes) {
-        return new PutElements(
-                KeyType.HASH, List.of(new PutElements.Entry(Value.of(field), Value.of("x".repeat(valueBytes)))));
+    private static Mutation put(String field) {
+        return new PutElements(KeyType.HASH, List.of(new PutElements.Entry(Value.of(field), Value.of("x"))));
     }
 
     private void write(ScriptedCluster region, Mutation mutation) {

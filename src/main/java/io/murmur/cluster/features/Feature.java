@@ -211,7 +211,10 @@ public enum Feature {
     REGION_REBUILD(20),
 
     /// A leaderless program can be told to fail instead of deleting a key.
-    PIPELINED_REMOVALS(20);
+    PIPELINED_REMOVALS(20),
+
+    /// Replicas tell a linked cluster their context of a key, before that drops its expired values.
+    LINKED_RENEWALS(20);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 20;

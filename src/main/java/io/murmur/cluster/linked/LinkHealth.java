@@ -182,12 +182,20 @@ public record LinkHealth(
         return faults;
     }
 
+    /// Returns the other cluster's links to third ones with which this cluster is not linked.
+    List<Link> furtherLinks() {
+        return peer == null
+                ? List.of()
+                : peer.links().current().stream()
+                        .filter(third -> !third.cluster().equals(own.cluster())
+                                && !own.links().includes(third.cluster()))
+                        .toList();
+    }
+
     private void addMissingLinks(Greeting other, List<LinkFault> faults) {
-        for (Link third : other.links().current()) {
-            if (!third.cluster().equals(own.cluster()) && !own.links().includes(third.cluster())) {
-                faults.add(LinkFault.ofRegions(
-                        Cause.MISSING_LINK, link.name() + " is linked with " + third.name() + LinkFault.MISSING_HERE));
-            }
+        for (Link third : furtherLinks()) {
+            faults.add(LinkFault.ofRegions(
+                    Cause.MISSING_LINK, link.name() + " is linked with " + third.name() + LinkFault.MISSING_HERE));
         }
         for (Link third : own.links().current()) {
             if (!third.equals(link) && !other.links().includes(third.cluster())) {

@@ -264,7 +264,8 @@ public final class LinkView {
                 peer == null || peer.links().isCopying(),
                 last.downSinceMillis,
                 peer == null ? 0 : peer.level(),
-                Math.min(last.downSinceMillis, last.backlog.sinceMillis()));
+                Math.min(last.downSinceMillis, last.backlog.sinceMillis()),
+                !health.furtherLinks().isEmpty());
     }
 
     public byte[] encode() {

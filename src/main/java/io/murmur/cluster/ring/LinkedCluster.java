@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
 /// @param level the feature level that the cluster uses, or 0 if no greeting has arrived
 /// @param behindSinceMillis the wall time of the oldest write that the cluster may lack, as far as this node knew
 ///     before it became a gateway, or [#UP] if it knows of none
+/// @param hasFurtherLinks whether it is linked with a cluster that the node's own is not linked with
 public record LinkedCluster(
         ClusterId id,
         @Nullable ClusterState state,
         boolean isCopying,
         long downSinceMillis,
         int level,
-        long behindSinceMillis) {
+        long behindSinceMillis,
+        boolean hasFurtherLinks) {
 
     public static final long UP = Long.MAX_VALUE;
 

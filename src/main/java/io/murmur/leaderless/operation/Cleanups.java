@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// A coordinator's queue of keys that hold both live and expired values. Each key waits for a [DropExpired] write,
 /// which removes the expired values. In a linked cluster it waits twice, before and after [LinkedRenewals].
 ///
-/// The queue is not durable, and a key leaves it even if too few replicas are reachable. Its next write adds it again.
+/// The queue is not durable, and a key leaves it even if too few replicas are reachable. A later use adds it again.
 final class Cleanups {
 
     /// The minimum time between the expiry of a value and its removal. A renewal that was in flight when the value
@@ -28,7 +28,7 @@ final class Cleanups {
 
     /// A key whose time has come.
     ///
-    /// @param hasAskedLinked whether the write waits for the renewals of the linked regions
+    /// @param hasAskedLinked whether the linked regions have replied
     record Due(Key key, DropExpired write, boolean hasAskedLinked) {}
 
     /// @param write null until the linked regions have been asked

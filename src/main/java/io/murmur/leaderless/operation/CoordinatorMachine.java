@@ -345,19 +345,17 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             ClientOperation.Put put = Cleanups.putOf(due.key(), due.write());
             Target target = targets.of(put, cleanups.nextCorrelation());
             LinkedClusters linked = targets.cluster().linked();
-            if (linked.isEmpty()
-                    || due.hasAskedLinked()
+            if (due.hasAskedLinked()
+                    || !LinkedRenewals.isNeeded(linked)
                     || !settings.safeguards().has(Safeguard.CLEANUP_ASKS_LINKED)) {
                 startInternal(
                         put,
                         target,
                         ExecutionQuorums.ofCleanup(put.key(), target, targets.writeLevel(put, target), targets),
                         now);
-            } else if (linked.areSettled(target.partition())) {
-                var request =
-                        new LinkedRenewals(target, due, linked.replicasOf(target.partition()), keyRequests.cleanups());
+            } else if (LinkedRenewals.isPossible(linked, target.partition())) {
                 out.setTrace(null);
-                start(cleanups, target, request, now);
+                start(cleanups, target, new LinkedRenewals(target, due, linked, keyRequests.cleanups()), now);
             }
         }
     }

@@ -98,7 +98,8 @@ class WaitMachineTest {
         List<NodeId> only = List.of(node);
         ClusterState other =
                 TestCluster.of(node, TestCluster.map(1, only, only, only, only, only, only, only, only), _ -> true);
-        var region = new LinkedCluster(new ClusterId(0, 2), other, isCopying, LinkedCluster.UP, 0, LinkedCluster.UP);
+        var region =
+                new LinkedCluster(new ClusterId(0, 2), other, isCopying, LinkedCluster.UP, 0, LinkedCluster.UP, false);
         return new LinkedClusters(new ClusterId(0, 1), List.of(region), Set.of(), false);
     }
 

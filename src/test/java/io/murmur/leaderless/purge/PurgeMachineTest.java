@@ -446,7 +446,8 @@ class PurgeMachineTest {
         ClusterState other = TestCluster.of(D, TestCluster.map(1, List.of(D), List.of(D)), _ -> true);
         linked = new LinkedClusters(
                 new ClusterId(0, 1),
-                List.of(new LinkedCluster(new ClusterId(0, 2), other, false, LinkedCluster.UP, 0, LinkedCluster.UP)),
+                List.of(new LinkedCluster(
+                        new ClusterId(0, 2), other, false, LinkedCluster.UP, 0, LinkedCluster.UP, false)),
                 Set.of(),
                 false);
     }

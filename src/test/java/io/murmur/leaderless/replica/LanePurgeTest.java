@@ -171,8 +171,8 @@ class LanePurgeTest {
         for (int region = 2; region <= 3; region++) {
             var node = new NodeId(region);
             ClusterState state = TestCluster.of(node, TestCluster.map(1, List.of(node), List.of(node)), _ -> true);
-            regions.add(
-                    new LinkedCluster(new ClusterId(0, region), state, false, LinkedCluster.UP, 0, LinkedCluster.UP));
+            regions.add(new LinkedCluster(
+                    new ClusterId(0, region), state, false, LinkedCluster.UP, 0, LinkedCluster.UP, false));
             voter.setLinked(new LinkedClusters(new ClusterId(0, 1), regions, Set.of(), false));
             var vote = new ReplicaRequest.PurgeVote(voter.routing(), Key.of("k"), 0);
             digests.add(assertInstanceOf(ReplicaReply.PurgeVoted.class, lastReply(voter.handle(vote)))

@@ -39,7 +39,7 @@ final class SpoolQuorumTest {
         List<NodeId> nodes =
                 LongStream.rangeClosed(1, replicas).mapToObj(NodeId::new).toList();
         ClusterState cluster = TestCluster.of(SELF, TestCluster.map(1, nodes), node -> node.bits() <= reachable);
-        var east = new LinkedCluster(new ClusterId(0, 2), null, false, LinkedCluster.UP, 0, LinkedCluster.UP);
+        var east = new LinkedCluster(new ClusterId(0, 2), null, false, LinkedCluster.UP, 0, LinkedCluster.UP, false);
         gateway.setCluster(
                 isLinked
                         ? cluster.withLinked(new LinkedClusters(new ClusterId(0, 1), List.of(east), Set.of(), false))

@@ -58,7 +58,7 @@ final class LinkRelayTest {
     /// The other members may have the greeting, or a later epoch that links the sender.
     @Test
     void relaysHeartbeatsOfClustersOfWhichThisNodeHasNoGreeting() {
-        LinkRelay relay = relayOf(List.of(new LinkedCluster(OLD_WEST, null, true, 0, 0, 0)));
+        LinkRelay relay = relayOf(List.of(new LinkedCluster(OLD_WEST, null, true, 0, 0, 0, false)));
         List<ClusterId> senders = List.of(OLD_WEST, new ClusterId(0, 3));
 
         senders.forEach(

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Addition {
 
     /// The number of times that a key can expire and be created again before its replica drops expired values by
-    /// itself. That happens only while it cannot reach enough other replicas.
+    /// itself. That happens only while it cannot reach enough other replicas, or all linked ones.
     public static final int EXPIRED_LIVES_MAX = 7;
 
     /// Above this number of expired values, only those that expired first are kept.

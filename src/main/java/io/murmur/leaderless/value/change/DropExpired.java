@@ -4,6 +4,7 @@ import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Value;
 import java.util.List;
 import java.util.SortedSet;
@@ -17,16 +18,16 @@ import org.jspecify.annotations.Nullable;
 /// The replica must have merged every renewal that was acknowledged until some time after `upToMillis`.
 ///
 /// @param upToMillis the time up to which values must have expired
-/// @param hasRenewals selects the objects that have those renewals from the linked regions too
-public record DropExpired(long upToMillis, Predicate<StoredObject> hasRenewals) implements Mutation.Recorded {
+/// @param linkedContext the events of the key that the linked regions had by then. The write is refused without them
+public record DropExpired(long upToMillis, VersionVector linkedContext) implements Mutation.Recorded {
 
     /// Up to this many expired sums are left in place, because they take little space and removing them takes work.
     /// Each window of a rate limiter leaves one.
     private static final int SUMS_MAX = 3;
 
-    /// Creates the write for a cluster without links.
+    /// Creates a write that needs no events of other regions.
     public DropExpired(long upToMillis) {
-        this(upToMillis, _ -> true);
+        this(upToMillis, VersionVector.EMPTY);
     }
 
     /// Returns whether an object has expired values that should be removed.
@@ -53,7 +54,9 @@ public record DropExpired(long upToMillis, Predicate<StoredObject> hasRenewals) 
 
     @Override
     public @Nullable Refusal refusalOf(StoredObject current, Terms terms) {
-        return current.holdsExpiredAt(upToMillis) && current.isAliveAt(terms.wallMillis()) && hasRenewals.test(current)
+        return current.holdsExpiredAt(upToMillis)
+                        && current.isAliveAt(terms.wallMillis())
+                        && current.context().dominates(linkedContext)
                 ? null
                 : Refusal.NO_SUCH_KEY;
     }

@@ -395,7 +395,7 @@ public enum MessageKind {
                     REFUSED,
                     STALE_EPOCH -> true;
             case READ_AFTER, HELD, HELD_DIGEST, HELD_BEHIND -> true;
-            case LINKED_READS -> true;
+            case LINKED_READS, READ_ROWS, ROWS_HELD -> true;
             default -> false;
         };
     }

@@ -59,7 +59,8 @@ final class LinkMachineTest {
 
     private static ClusterState linked(boolean isUp, int level, long behindSinceMillis) {
         ClusterState remote = TestCluster.of(new NodeId(0), TestCluster.map(1, List.of(REMOTE)), _ -> isUp);
-        var other = new LinkedCluster(OTHER, remote, false, isUp ? LinkedCluster.UP : 0, level, behindSinceMillis);
+        var other =
+                new LinkedCluster(OTHER, remote, false, isUp ? LinkedCluster.UP : 0, level, behindSinceMillis, false);
         return TestCluster.of(OWN, TestCluster.map(1, List.of(OWN)), _ -> true)
                 .withLinked(new LinkedClusters(new ClusterId(0, 1), List.of(other), Set.of(), false));
     }

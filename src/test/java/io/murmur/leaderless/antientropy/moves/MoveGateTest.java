@@ -73,7 +73,8 @@ final class MoveGateTest implements MoveGate.Owner {
     }
 
     private static LinkedClusters linkTo(NodeId node) {
-        var other = new LinkedCluster(new ClusterId(0, 2), alone(node), false, LinkedCluster.UP, 0, LinkedCluster.UP);
+        var other = new LinkedCluster(
+                new ClusterId(0, 2), alone(node), false, LinkedCluster.UP, 0, LinkedCluster.UP, false);
         return new LinkedClusters(new ClusterId(0, 1), List.of(other), Set.of(), false);
     }
 
