@@ -34,10 +34,15 @@ final class AllocationIT {
     private static final int KEYS = 2_000;
     private static final String VALUE = "x".repeat(100);
 
-    /// The allocation that a load aims at. It is far above that of the background work and the metric's lag.
+    /// The allocation that a load aims at. It is far above the metric's lag.
     private static final long LOAD_BYTES = 400L << 20;
 
+    private static final Duration IDLE_TIME = Duration.ofSeconds(10);
+
     private MurmurFleet fleet;
+
+    /// The rate of the background work. It is subtracted, so that a slow machine gets the same result.
+    private double idleBytesPerNano;
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
@@ -51,6 +56,10 @@ final class AllocationIT {
         for (int node = 0; node < fleet.size(); node++) {
             awaitWrites(node);
         }
+        long before = allocatedBytes();
+        long startNanos = System.nanoTime();
+        await("the nodes have been idle", () -> System.nanoTime() - startNanos > IDLE_TIME.toNanos());
+        idleBytesPerNano = (double) (allocatedBytes() - before) / (System.nanoTime() - startNanos);
         send("SET raft:# VALUE", KEYS);
         send("SET active:# VALUE", KEYS);
     }
@@ -63,21 +72,22 @@ final class AllocationIT {
     /// `#` stands for the number of a key.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        GET raft:#                  | 1500
-        SET raft:# VALUE            | 7700
-        GET active:#                | 4500
-        SET active:# VALUE          | 24000
-        INCR active:count#          | 29500
-        HSET active:hash# field 1   | 30500
+        GET raft:#                  | 1350
+        SET raft:# VALUE            | 7400
+        GET active:#                | 4250
+        SET active:# VALUE          | 23000
+        INCR active:count#          | 27600
+        HSET active:hash# field 1   | 28700
         """)
     void commandAllocatesAtMost(String command, long bytesMax) throws IOException {
         // The first commands load classes and create their keys.
         send(command, KEYS);
         long before = allocatedBytes();
 
+        long startNanos = System.nanoTime();
         long sent = send(command, LOAD_BYTES / bytesMax / fleet.size());
-
-        long bytes = (allocatedBytes() - before) / sent;
+        long idleBytes = (long) (idleBytesPerNano * (System.nanoTime() - startNanos));
+        long bytes = (allocatedBytes() - before - idleBytes) / sent;
         assertTrue(bytes <= bytesMax, () -> command + " allocates " + bytes + " bytes");
     }
 
