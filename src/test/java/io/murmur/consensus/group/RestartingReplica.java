@@ -19,6 +19,8 @@ import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.OpenTrees;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -70,6 +72,12 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
     /// The number of further snapshot pages that reach this replica.
     int pagesAllowed = Integer.MAX_VALUE;
 
+    /// The number of pages of collections that commands have looked up.
+    int pageReads;
+
+    @Nullable
+    OpenTrees openTrees;
+
     private RestartingReplica(NodeId node, List<NodeId> nodes, List<RestartingReplica> all, Safeguards safeguards) {
         this.nodes = nodes;
         this.node = node;
@@ -106,10 +114,21 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
         return new GroupReplica(
                 new RaftReplica(node, Replicas.first(nodes), log, settings, random.split()),
                 ENGINE,
-                new MemoryRows(rows),
+                new MemoryRows(rows, this::countRead),
                 state,
                 new GroupSettings(1 << 24, this, safeguards),
                 random.split());
+    }
+
+    /// Returns false, because no row is on disk.
+    private boolean countRead(Key key) {
+        pageReads += HiddenKeys.isPage(key) ? 1 : 0;
+        return false;
+    }
+
+    @Override
+    public @Nullable OpenTrees openTrees() {
+        return openTrees;
     }
 
     NodeId node() {
@@ -147,11 +166,16 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
     @Nullable
     Reply execute(String... command) {
         reply = null;
+        submit(command);
+        settle();
+        return reply;
+    }
+
+    /// Adds a command to the open batch.
+    void submit(String... command) {
         var id = new GroupMessage.AttemptId(new Caller(node, 1), ++commands, 1);
         var operation = new GroupOperation.Command(Request.of(command));
         replica.submit(new GroupMessage.Submit(id, commands, 0, false, Client.forDatabase(0), null, operation), this);
-        settle();
-        return reply;
     }
 
     /// Runs all replicas that are up for two seconds of their time.
