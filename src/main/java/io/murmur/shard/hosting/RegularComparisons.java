@@ -34,6 +34,10 @@ public final class RegularComparisons {
 
     private static final long MILLIS_PER_SECOND = 1_000;
 
+    /// How much longer the pause between two pages is while the group is being written. Its rows then have versions
+    /// in many new table files, which makes a page costly just when clients need the processor.
+    private static final int WRITTEN_PAUSE_FACTOR = 6;
+
     private final Peers peers;
     private final Batch batch;
     private final Map<GroupId, GroupHost> hosted;
@@ -44,6 +48,10 @@ public final class RegularComparisons {
     private @Nullable ComparisonSettings settings;
     private @Nullable Running running;
     private long ticks;
+
+    /// The applied index of the running comparison's group at the previous tick.
+    private long appliedAtTick;
+
     private long nextStartNanos;
 
     private record Running(GroupId group, ReplicaComparison comparison, Outputs<Void> out) {}
@@ -82,8 +90,18 @@ public final class RegularComparisons {
             nextStartNanos = peers.now().nanosAfterMillis(pageMillis);
             finish(current.group(), current.comparison());
         } else {
+            current.comparison()
+                    .limitRate(wasWritten(current.group()) ? WRITTEN_PAUSE_FACTOR * pageMillis : pageMillis);
             current.comparison().tick(peers.now(), current.out());
         }
+    }
+
+    /// Returns whether this node's replica has applied an entry since the last call.
+    private boolean wasWritten(GroupId group) {
+        GroupHost host = hosted.get(group);
+        long before = appliedAtTick;
+        appliedAtTick = host == null ? before : host.group().status().applied();
+        return appliedAtTick != before;
     }
 
     private void findDueGroups(ComparisonSettings scrub) {
