@@ -138,14 +138,23 @@ enum LeaderlessSeeds {
                 .boxed()
                 .gather(Gatherers.windowFixed(BATCH_SEEDS))
                 .forEach(batch -> {
-                    List<Simulation.Result> results = SeedPool.get(
-                            () -> batch.parallelStream().map(simulation::apply).toList());
+                    List<Simulation.Result> results = SeedPool.get(() -> batch.parallelStream()
+                            .map(seed -> run(simulation, seed))
+                            .toList());
                     for (Simulation.Result result : results) {
                         judged.addAll(verdictsOfPassed(result));
                         judged.add(MOVES, result.moves());
                     }
                 });
         return judged;
+    }
+
+    private static Simulation.Result run(LongFunction<Simulation.Result> simulation, long seed) {
+        try {
+            return simulation.apply(seed);
+        } catch (RuntimeException crash) {
+            throw new AssertionError("the simulation has crashed in seed " + seed, crash);
+        }
     }
 
     private static Verdicts verdictsOfPassed(Simulation.Result result) {

@@ -444,7 +444,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private void handle(NodeId from, Message message, Deadline deadline) {
         switch (message) {
             case ReplicaRequest.Change change -> laneOf(change).enqueue(from, change, deadline);
-            case RunRequest.Changes run -> lanes.forEach(lane -> lane.enqueue(from, run, lanes.size(), deadline));
+            case RunRequest.Changes run -> enqueue(from, run, deadline);
             case RunRequest.Queries _ when deadline.hasPassed(now()) -> {}
             case RunRequest.Queries run -> look(from, run);
             case ReplicaRequest.Query _ when deadline.hasPassed(now()) -> {}
@@ -461,6 +461,13 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
                 step(new CoordinatorInput.PeerMessageReceived(
                         from, spoken, LatencyChecks.claimedBy(from.bits(), now())));
             default -> throw new IllegalStateException("nobody handles " + message);
+        }
+    }
+
+    /// A lane that finds its data directory to be an old copy stops the node, which removes all lanes.
+    private void enqueue(NodeId from, RunRequest.Changes run, Deadline deadline) {
+        for (int lane = 0; lane < lanes.size(); lane++) {
+            lanes.get(lane).enqueue(from, run, lanes.size(), deadline);
         }
     }
 
