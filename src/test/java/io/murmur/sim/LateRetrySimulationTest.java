@@ -52,6 +52,14 @@ class LateRetrySimulationTest {
         assertEquals(List.of(), result.violations(), result::report);
     }
 
+    /// A run of writes shows a node that its data directory is an old copy.
+    @Test
+    void nodeStopsWhileItTakesARun() {
+        Simulation.Result result = Simulation.runWithLateRetries(1_012_100_550, Safeguards.ALL);
+
+        assertEquals(List.of(), result.violations(), result::report);
+    }
+
     @Test
     void reportsTheTestAndSeedThatReplayTheRun() {
         long seed = 1;
