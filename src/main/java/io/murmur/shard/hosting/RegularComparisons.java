@@ -34,9 +34,12 @@ public final class RegularComparisons {
 
     private static final long MILLIS_PER_SECOND = 1_000;
 
-    /// How much longer the pause between two pages is while the group is being written. Its rows then have versions
-    /// in many new table files, which makes a page costly just when clients need the processor.
-    private static final int WRITTEN_PAUSE_FACTOR = 6;
+    /// How much longer the pause between two pages is while the group is busy. Its rows then have versions in many new
+    /// table files, which makes a page costly just when clients need the processor.
+    private static final int BUSY_PAUSE_FACTOR = 6;
+
+    /// The number of entries per tick from which a group is busy.
+    private static final int BUSY_ENTRIES = 10;
 
     private final Peers peers;
     private final Batch batch;
@@ -90,18 +93,20 @@ public final class RegularComparisons {
             nextStartNanos = peers.now().nanosAfterMillis(pageMillis);
             finish(current.group(), current.comparison());
         } else {
-            current.comparison()
-                    .limitRate(wasWritten(current.group()) ? WRITTEN_PAUSE_FACTOR * pageMillis : pageMillis);
+            // A repair waits for the end of the comparison.
+            boolean mayBeSlow = countNewEntries(current.group()) >= BUSY_ENTRIES
+                    && current.comparison().outvoted().isEmpty();
+            current.comparison().limitRate(mayBeSlow ? BUSY_PAUSE_FACTOR * pageMillis : pageMillis);
             current.comparison().tick(peers.now(), current.out());
         }
     }
 
-    /// Returns whether this node's replica has applied an entry since the last call.
-    private boolean wasWritten(GroupId group) {
+    /// Returns the number of entries that this node's replica has applied since the last call.
+    private long countNewEntries(GroupId group) {
         GroupHost host = hosted.get(group);
         long before = appliedAtTick;
         appliedAtTick = host == null ? before : host.group().status().applied();
-        return appliedAtTick != before;
+        return appliedAtTick - before;
     }
 
     private void findDueGroups(ComparisonSettings scrub) {
@@ -154,6 +159,7 @@ public final class RegularComparisons {
             skipped.removeIf(peers::isReachable);
             ReplicaComparison comparison = new ReplicaComparison(group, true, voters, true, skipped, dialogues.open());
             comparison.limitRate(pageMillis);
+            long _ = countNewEntries(group);
             comparison.endSoonAfterVerdict();
             running = new Running(
                     group, comparison, (node, message, _) -> batch.send(group, node, (GroupMessage) message));
