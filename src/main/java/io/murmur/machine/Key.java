@@ -35,6 +35,7 @@ public final class Key implements Comparable<Key> {
 
     private final byte[] bytes;
     private final long hash;
+    private final byte database;
     /// The slot plus one, or 0 until it is first needed. A race is harmless, because all threads compute the same
     /// number.
     private short slot;
@@ -46,6 +47,7 @@ public final class Key implements Comparable<Key> {
     private Key(byte[] bytes, long hash) {
         this.bytes = bytes;
         this.hash = hash;
+        this.database = bytes.length >= NAME_OFFSET && isReserved(bytes) ? bytes[DATABASE_MARKER.length] : 0;
     }
 
     /// Uses `bytes` without a copy. The caller must not change them afterwards.
@@ -79,12 +81,13 @@ public final class Key implements Comparable<Key> {
     /// databases.
     public static boolean isReserved(byte[] name) {
         return name.length >= DATABASE_MARKER.length
+                && name[0] == DATABASE_MARKER[0]
                 && Arrays.equals(name, 0, DATABASE_MARKER.length, DATABASE_MARKER, 0, DATABASE_MARKER.length);
     }
 
     /// Returns the number of the database that the key belongs to.
     public int database() {
-        return bytes.length >= NAME_OFFSET && isReserved(bytes) ? bytes[DATABASE_MARKER.length] & 0xFF : 0;
+        return database & 0xFF;
     }
 
     /// Returns whether the key belongs to a database in the bit mask `databases` (see [#ALL_DATABASES]).
@@ -103,7 +106,7 @@ public final class Key implements Comparable<Key> {
     }
 
     public boolean isElementRow() {
-        return bytes.length > NAME_OFFSET && bytes[NAME_OFFSET - 1] == ELEMENT_ROWS && isReserved(bytes);
+        return database == ELEMENT_ROWS && bytes.length > NAME_OFFSET;
     }
 
     /// Returns the collection of an [element row][#elementRow]. Any other key is its own owner.
