@@ -20,6 +20,7 @@ import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.patch.PatchReader;
 import io.murmur.consensus.group.patch.WrongBase;
+import io.murmur.consensus.group.rows.Lookahead;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.size.SizeReports;
@@ -722,7 +723,9 @@ public final class GroupReplica {
         Invariant.check(index <= raft.commitIndex(), "only committed entries may be applied");
         Change change = leaderTerm == null ? patches.decode(entry) : leaderTerm.takeCommitted(entry, step);
         Map<Key, Long> writers = leaderTerm == null ? Collections.emptyMap() : leaderTerm.takeWriters(index);
+        Lookahead lookahead = new Lookahead(rows, change.items().keySet());
         change.items().forEach((key, item) -> {
+            lookahead.advance();
             if (item == null) {
                 rows.remove(key);
             } else {

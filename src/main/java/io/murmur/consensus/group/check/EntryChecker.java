@@ -6,6 +6,7 @@ import io.murmur.consensus.group.message.GroupMessage.Overruled;
 import io.murmur.consensus.group.message.GroupMessage.RowVersion;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.patch.PatchReader;
+import io.murmur.consensus.group.rows.Lookahead;
 import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.state.Change;
@@ -76,26 +77,26 @@ public final class EntryChecker {
         }
         Progress current = progress != null && progress.index() == entry.index() && progress.term() == entry.term()
                 ? progress
-                : begin(entry);
+                : new Progress(entry.index(), entry.term(), RowCheck.allOf(entry), new ArrayList<>());
         if (!safeguards.has(Safeguard.CHECK_UNAPPLIED_ROWS)) {
             current.remaining().removeIf(check -> check.sinceIndex() > appliedIndex);
         }
         loggedRows.dropIfOutdated(appliedIndex);
-        current.remaining().forEach(check -> loggedRows.include(Math.min(check.sinceIndex(), entry.index() - 1)));
-        current.remaining().removeIf(check -> compare(check, entry, current.differing(), step));
+        List<Key> keys = new ArrayList<>(current.remaining().size());
+        for (RowCheck check : current.remaining()) {
+            loggedRows.include(Math.min(check.sinceIndex(), entry.index() - 1));
+            keys.add(check.key());
+        }
+        Lookahead lookahead = new Lookahead(rows, keys);
+        current.remaining().removeIf(check -> {
+            lookahead.advance();
+            return compare(check, entry, current.differing(), step);
+        });
         progress = current.remaining().isEmpty() ? null : current;
         if (progress != null) {
             return Verdict.WAIT;
         }
         return current.differing().isEmpty() ? Verdict.ACCEPT : dispute(entry, current.differing(), step);
-    }
-
-    private Progress begin(LogEntry entry) {
-        List<RowCheck> checks = RowCheck.allOf(entry);
-        List<Key> keys = new ArrayList<>(checks.size());
-        checks.forEach(check -> keys.add(check.key()));
-        rows.prefetch(keys);
-        return new Progress(entry.index(), entry.term(), checks, new ArrayList<>());
     }
 
     /// Adds this replica's version to `differing` if it fails the check. Returns false if the row has to be loaded.

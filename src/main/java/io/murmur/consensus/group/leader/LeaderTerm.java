@@ -524,10 +524,7 @@ public final class LeaderTerm {
     public Change takeCommitted(LogEntry entry, GroupStep step) {
         isResumeDue |= entry.index() <= lastAwaitedIndex;
         Change cached = batches.takePayload(entry.index());
-        if (cached != null) {
-            Invariant.check(entry.term() == term, "a leader's own entry must not be replaced");
-            rows.prefetch(cached.items().keySet());
-        }
+        Invariant.check(cached == null || entry.term() == term, "a leader's own entry must not be replaced");
         Change change = cached != null ? cached : patchReader.decode(entry);
         if (!change.notices().isEmpty() && (entry.term() == term || isRecent(change, step))) {
             step.announce(new GroupMessage.Announced(entry.index(), entry.term(), change.notices()));

@@ -1,6 +1,7 @@
 package io.murmur.consensus.group.patch;
 
 import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.rows.Lookahead;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.state.Change;
@@ -117,8 +118,9 @@ public final class PatchReader {
             // This keeps the place of the key until the bases have been fetched together.
             return patches.getLast().item();
         });
-        rows.prefetch(change.items().keySet());
+        Lookahead lookahead = new Lookahead(rows, patchedKeys);
         for (int at = 0; at < patches.size(); at++) {
+            lookahead.advance();
             RowPatch patch = patches.get(at);
             change.items().compute(patchedKeys.get(at), (key, _) -> apply(patch, key, bases.apply(key), entry));
         }

@@ -1,6 +1,6 @@
 package io.murmur.consensus.group.patch;
 
-import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.rows.Lookahead;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.state.Change;
@@ -12,6 +12,8 @@ import io.murmur.machine.LookupTable;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -66,23 +68,37 @@ public final class PatchWriter {
     /// @param checks returns the encoded checks of the entry
     public Value encode(Change batch, BiPredicate<Key, Row> checkBase, Supplier<byte[]> checks) {
         Value payload = batch.encode(
-                environment.mayPatchRows()
-                        ? (key, item, out) -> write(key, item, checkBase, out)
-                        : (_, item, out) -> item.writeTo(out),
-                checks);
+                environment.mayPatchRows() ? writerFor(batch, checkBase) : (_, item, out) -> item.writeTo(out), checks);
         if (uncommittedBases.size() > 0) {
             uncommittedBases = new LookupTable<>();
         }
         return payload;
     }
 
-    private void write(Key key, Item item, BiPredicate<Key, Row> checkBase, BytesWriter out) {
-        RowPatch patch = hasSizeForPatch(item) && !mustStayWhole(key) ? patchFor(key, item, checkBase) : null;
-        if (patch == null) {
-            item.writeTo(out);
-        } else {
-            patch.writeTo(out);
-        }
+    private Change.ItemWriter writerFor(Change batch, BiPredicate<Key, Row> checkBase) {
+        List<Key> candidates = new ArrayList<>();
+        batch.items().forEach((key, item) -> {
+            if (item != null && mayPatch(key, item)) {
+                candidates.add(key);
+            }
+        });
+        Lookahead lookahead = new Lookahead(rows, candidates);
+        return (key, item, out) -> {
+            RowPatch patch = null;
+            if (mayPatch(key, item)) {
+                lookahead.advance();
+                patch = patchFor(key, item, checkBase);
+            }
+            if (patch == null) {
+                item.writeTo(out);
+            } else {
+                patch.writeTo(out);
+            }
+        };
+    }
+
+    private boolean mayPatch(Key key, Item item) {
+        return hasSizeForPatch(item) && !mustStayWhole(key);
     }
 
     private boolean mustStayWhole(Key key) {
