@@ -14,10 +14,19 @@ import org.jspecify.annotations.Nullable;
 /// Each write adds one dot row and deletes another, so these rows get no entries of their own. A new row is a counter
 /// and the address of its object's entry, which has the key. It disappears when the same generation deletes it.
 ///
+/// Consecutive writes go to different partitions, whose rows are rarely in the processor's cache. So a change is first
+/// appended to a list, and many changes are sorted in together.
+///
 /// While changes are added, all calls need the lock of the partition. Afterwards this class is thread-safe.
 final class DirtyDots {
 
     private static final int INITIAL_CAPACITY = 8;
+
+    /// The node, the incarnation, the counter and the entry.
+    private static final int LONGS_PER_CHANGE = 4;
+
+    /// Limits the list to 2 KiB, because a node can have thousands of partitions.
+    private static final int UNSORTED_CHANGES_MAX = 64;
 
     /// The rows of one writer. A row that is among both the new and the deleted rows was put after its deletion.
     private static final class Writer {
@@ -99,6 +108,14 @@ final class DirtyDots {
     private final boolean cancels;
     private final List<Writer> writers = new ArrayList<>(4);
 
+    /// The changes that `writers` do not have yet, oldest first.
+    private long[] unsorted = new long[2 * LONGS_PER_CHANGE];
+
+    private int unsortedLongs;
+
+    /// The number of rows that [#add] has reported, and that have disappeared since its last call.
+    private int cancelledRows;
+
     /// @param cancels whether a row that is put and then deleted needs no write
     DirtyDots(RowMemory memory, int partition, boolean cancels) {
         this.memory = memory;
@@ -106,22 +123,42 @@ final class DirtyDots {
         this.cancels = cancels;
     }
 
-    /// Adds the change of a row, and returns by how many rows the checkpoint grows.
+    /// Adds the change of a row, and returns by how many rows the checkpoint has grown. The sum of the results is an
+    /// upper bound, because it includes all unsorted changes.
     ///
     /// @param entry an entry whose key ends with the value of the row, or [DirtyRows#NONE] to delete the row
     int add(ByteSlice key, int entry) {
         Invariant.check(key.length() == Short.BYTES + 3 * Long.BYTES, "the key of a dot row ends with a counter");
-        Writer writer = writerOf(key.i64At(Short.BYTES), key.i64At(Short.BYTES + Long.BYTES));
         long counter = key.i64At(Short.BYTES + 2 * Long.BYTES);
         Invariant.check(counter >= 0, "the counter of a dot row is not negative");
-        if (entry != DirtyRows.NONE) {
-            writer.put(counter, entry);
-        } else if (writer.cancel(counter) && cancels) {
-            return -1;
-        } else {
-            writer.delete(counter);
+        if (unsortedLongs == LONGS_PER_CHANGE * UNSORTED_CHANGES_MAX) {
+            sortIn();
+        } else if (unsortedLongs == unsorted.length) {
+            unsorted = Arrays.copyOf(unsorted, 2 * unsortedLongs);
         }
-        return 1;
+        unsorted[unsortedLongs++] = key.i64At(Short.BYTES);
+        unsorted[unsortedLongs++] = key.i64At(Short.BYTES + Long.BYTES);
+        unsorted[unsortedLongs++] = counter;
+        unsorted[unsortedLongs++] = entry;
+        int growth = 1 - cancelledRows;
+        cancelledRows = 0;
+        return growth;
+    }
+
+    private void sortIn() {
+        for (int at = 0; at < unsortedLongs; at += LONGS_PER_CHANGE) {
+            Writer writer = writerOf(unsorted[at], unsorted[at + 1]);
+            long counter = unsorted[at + 2];
+            int entry = (int) unsorted[at + 3];
+            if (entry != DirtyRows.NONE) {
+                writer.put(counter, entry);
+            } else if (writer.cancel(counter) && cancels) {
+                cancelledRows += 2;
+            } else {
+                writer.delete(counter);
+            }
+        }
+        unsortedLongs = 0;
     }
 
     private Writer writerOf(long node, long incarnation) {
@@ -138,6 +175,7 @@ final class DirtyDots {
 
     /// Returns a copy of the changes from the key `from` to before the key `end`.
     synchronized Changes between(byte[] from, byte[] end) {
+        sortIn();
         Cursor cursor = new Cursor();
         for (Writer writer : writers) {
             int put = firstFrom(writer, writer.counters, writer.count, from);
