@@ -245,7 +245,8 @@ final class DirtyDots {
 
         @Override
         public void next() {
-            Writer writer = ++position < rowWriters.size() ? rowWriters.get(position) : null;
+            memory.prefetchFrom(entries, ++position, rowWriters.size());
+            Writer writer = position < rowWriters.size() ? rowWriters.get(position) : null;
             key = writer == null ? null : Keys.dot(partition, writer.node, writer.incarnation, counters[position]);
         }
     }

@@ -180,7 +180,7 @@ final class DirtyRows {
         @Override
         public void next() {
             do {
-                position++;
+                memory.prefetchFrom(rows, ++position, end);
             } while (position < end && !memory.changes(rows[position], table));
             key = position < end ? memory.copyKey(rows[position]) : null;
         }

@@ -21,8 +21,11 @@ final class KeySort {
         this.addresses = addresses;
         this.equalBytes = commonPrefixLength(memory, addresses);
         this.words = new long[WORDS * addresses.length];
-        for (int i = 0; i < words.length; i++) {
-            words[i] = memory.keyWord(addresses[i / WORDS], equalBytes + i % WORDS * Long.BYTES);
+        for (int i = 0; i < addresses.length; i++) {
+            memory.prefetchFrom(addresses, i, addresses.length);
+            for (int word = 0; word < WORDS; word++) {
+                words[WORDS * i + word] = memory.keyWord(addresses[i], equalBytes + word * Long.BYTES);
+            }
         }
     }
 

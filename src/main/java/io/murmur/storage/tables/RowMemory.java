@@ -13,6 +13,8 @@ final class RowMemory implements AutoCloseable {
     /// A longer entry gets memory of its own, so that little of a chunk is wasted.
     private static final int SHARED_BYTES_MAX = Chunk.BYTES / 8;
 
+    private static final int PREFETCHED_ENTRIES = 32;
+
     private final ChunkPool pool;
     /// The memory that is not from the pool. Closing an arena involves all threads, so it exists only if needed.
     private @Nullable Arena ownArena;
@@ -24,6 +26,10 @@ final class RowMemory implements AutoCloseable {
     private int openCacheable;
     private int openOther;
     private long bytes;
+
+    /// Keeps the compiler from dropping the reads of [#prefetchFrom]. Any thread writes it.
+    @SuppressWarnings("UnusedVariable") // Writing it is enough.
+    private long prefetchedSum;
 
     RowMemory(ChunkPool pool) {
         this.pool = pool;
@@ -85,6 +91,27 @@ final class RowMemory implements AutoCloseable {
     Chunk find(int address) {
         Chunk[] all = chunks;
         return Chunk.numberIn(address) < all.length ? all[Chunk.numberIn(address)] : null;
+    }
+
+    /// Loads the entries that a cursor will reach next into the processor's cache. The reads of each loop do not depend
+    /// on each other, so the processor waits for all of them at once.
+    ///
+    /// @param addresses may contain [DirtyRows#NONE]
+    /// @param position the position of the cursor. Only one in [#PREFETCHED_ENTRIES] has an effect
+    void prefetchFrom(int[] addresses, int position, int end) {
+        if (position % PREFETCHED_ENTRIES != 0) {
+            return;
+        }
+        int last = Math.min(end, position + PREFETCHED_ENTRIES);
+        long sum = 0;
+        for (int at = position; at < last; at++) {
+            sum += addresses[at] == DirtyRows.NONE ? 0 : keyLengthOf(addresses[at]);
+        }
+        for (int at = position; at < last; at++) {
+            int address = addresses[at];
+            sum += address == DirtyRows.NONE ? 0 : chunkOf(address).touch(Chunk.offsetIn(address));
+        }
+        prefetchedSum = sum;
     }
 
     byte[] copyKey(int address) {
