@@ -315,10 +315,13 @@ public final class StoredObject {
     /// key, or if the last writer's value has expired.
     ///
     /// Increments (`CounterView`) and additions to a HyperLogLog (`HyperLogLogAddition`) are combined into the
-    /// values. The elements of collections are not included.
+    /// values. The elements of collections are not included. The caller must not modify the list.
     ///
     /// @param wallMillis the time that decides whether a value has expired
     public List<Sibling> visible(ConflictRule rule, long wallMillis) {
+        if (siblings.size() == 1) {
+            return visibleAlone(siblings.getFirst(), wallMillis);
+        }
         List<Sibling> ordered = new ArrayList<>(siblings);
         ordered.removeIf(sibling -> sibling.isExpiry() || sibling.part() != null);
         ordered.sort(LAST_WRITER_FIRST);
@@ -333,6 +336,17 @@ public final class StoredObject {
             }
         }
         return withParts(visible, wallMillis);
+    }
+
+    /// Most strings and counters have one sibling, which needs no sorting.
+    private List<Sibling> visibleAlone(Sibling only, long wallMillis) {
+        Part part = only.part();
+        if (part == null) {
+            return isAliveAt(wallMillis) ? siblings : List.of();
+        }
+        return part.element() == null && expiryTimeOf(only) > wallMillis
+                ? combineParts(List.of(), only, wallMillis)
+                : List.of();
     }
 
     private List<Sibling> withParts(List<Sibling> visible, long wallMillis) {

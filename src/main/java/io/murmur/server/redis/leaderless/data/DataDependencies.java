@@ -96,17 +96,8 @@ public record DataDependencies(
     /// Returns the value that `GET` returns, or null if there is none. If the key has concurrent values, this is the
     /// first of [#visibleSiblings]. The key must not hold a collection.
     public @Nullable Value visibleValue(Key key, StoredObject object) {
-        List<Sibling> siblings = object.siblings();
-        // Fast path for the common case: one value without an expiry or counter increments.
-        if (siblings.size() == 1 && isPlain(siblings.getFirst())) {
-            return siblings.getFirst().value();
-        }
         List<Sibling> visibleSiblings = visibleSiblings(key, object);
         return visibleSiblings.isEmpty() ? null : visibleSiblings.getFirst().value();
-    }
-
-    private static boolean isPlain(Sibling sibling) {
-        return sibling.expiry() == null && sibling.part() == null;
     }
 
     /// Returns the expiry time of a key in milliseconds since 1970 ([StoredObject#expiryTimeAt]).
