@@ -149,6 +149,28 @@ final class Connection {
         });
     }
 
+    /// Sends commands with handlers of their own as the server's `WriteRun` does, and waits for their replies.
+    ///
+    /// @return null if the program was refused, so that the commands must be sent one by one
+    @Nullable
+    Answer pipeline(int node, TestedKey key, List<Command> commands) {
+        boolean removes = commands.stream().anyMatch(command -> command.verb().group() == Verb.Group.REMOVE);
+        var program = new Program(
+                commands.stream().map(command -> command.toRequest(key.name())).toList(),
+                removes ? Program.Form.TRANSACTION_THAT_KEEPS_KEYS : Program.Form.TRANSACTION,
+                Client.forDatabase(0),
+                List.of(),
+                Program.Origin.PLAIN);
+        var operation = new ClientOperation.Execute(List.of(key.key()), program.encode(), nextId());
+        Outcome outcome = await(whenDone -> submit(node, operation, whenDone));
+        if (!(outcome instanceof Outcome.Executed executed)) {
+            return failureOf(outcome);
+        }
+        return ProgramResult.decode(executed.result()).reply() instanceof Reply.Array(var replies)
+                ? new Answer(replies, false)
+                : null;
+    }
+
     /// Executes a transaction, and waits for its replies.
     Answer transact(int node, Key key, List<Request> requests) {
         return await(whenDone -> execute(node, key, requests, true, whenDone));

@@ -187,6 +187,22 @@ class SpecificationSimulationTest {
     }
 
     @Test
+    void pipelinesHaveTheEffectOfTheirCommands() {
+        check(
+                Seeds.of(6, FULL_SEEDS),
+                TwinRun::run,
+                Map.of("pipelines.programs", 8_000L, "pipelines.refused", 500L),
+                List.of());
+    }
+
+    @Test
+    void findsAPipelineThatDeletesItsKey() {
+        var off = Safeguards.without(Safeguard.PIPELINE_KEEPS_KEYS);
+        assertTrue(LongStream.range(0, 40)
+                .anyMatch(seed -> !TwinRun.run(seed, off).kinds().isEmpty()));
+    }
+
+    @Test
     void runsSeedTheSameWayTwice() {
         assertEquals(
                 SequentialRun.run(1, Safeguards.ALL).report(),
