@@ -61,6 +61,14 @@ class ActiveReplicationSimulationTest {
         }
     }
 
+    /// A `DEL` replaces an unfinished `SET`, whose replica has missed an earlier `DEL`.
+    @Test
+    void setReplacesAnOlderDeleteBesideALaterOne() {
+        Simulation.Result result = Simulation.runWithPurgeBatches(1_012_210_431, Safeguards.ALL, false);
+
+        assertEquals(List.of(), result.violations(), result::report);
+    }
+
     /// Only one run in several hundred needs this safeguard, so the test names a seed.
     @Test
     void needsSafeguardsOfElementChanges() {

@@ -61,14 +61,14 @@ public record FirstRound(
     /// Returns whether `object`, which knows of the value `event`, has nothing left that this value must replace.
     ///
     /// Only an expiry event records what its writer had seen. If the value is gone, some sibling has replaced it,
-    /// but the others may be older. That does no harm if all of them are deletes.
+    /// but any other may be older.
     static boolean holdsNothingOlder(StoredObject object, Dot event) {
         List<Sibling> siblings = object.siblings();
         if (object.holds(event)) {
             return siblings.stream().allMatch(sibling -> sibling.dot().equals(event) || sibling.expiryCovers(event));
         }
-        return (siblings.size() == 1 && siblings.getFirst().isPlainValue())
-                || (!siblings.isEmpty() && siblings.stream().allMatch(Sibling::isDelete));
+        return siblings.size() == 1
+                && (siblings.getFirst().isPlainValue() || siblings.getFirst().isDelete());
     }
 
     /// Returns the state of the quorum without this write.
