@@ -244,7 +244,12 @@ final class TablesTest {
                     put(tables, key(i % 3, i), 1_000 + round + i % 500);
                 }
             }
-            assertNull(tables.cache().cachedObject(key(0, 0)));
+            // Which objects are evicted depends on when the checkpoints end.
+            int evicted = 0;
+            for (int i = 0; i < 1_500; i++) {
+                evicted += tables.cache().cachedObject(key(i % 3, i)) == null ? 1 : 0;
+            }
+            assertTrue(evicted >= 500, evicted + " objects were evicted");
 
             for (int i = 0; i < 1_500; i++) {
                 assertEquals(1_001 + i % 500, lengthOf(tables, key(i % 3, i)));
