@@ -3,6 +3,7 @@ package io.murmur.lab.dev;
 import io.murmur.lab.local.ChildNode;
 import io.murmur.lab.local.DevNode;
 import io.murmur.lab.local.LocalCluster;
+import io.murmur.storage.failure.FileErrors;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeHttp;
 import java.util.ArrayList;
@@ -39,7 +40,18 @@ public final class Supervisor {
     ///
     /// @param ready the message for when all nodes are ready for the first time
     /// @param restartCommand returns the command that restarts the node with a given number
-    public record Messages(String ready, IntFunction<String> restartCommand) {}
+    public record Messages(String ready, IntFunction<String> restartCommand) {
+
+        /// Returns the message for a set-up that has ended. After a failure, `ready` would not be true.
+        String after(Future<String> setUp) {
+            if (setUp.state() == Future.State.FAILED) {
+                return "The nodes are running, but their set-up has failed: "
+                        + FileErrors.describe(setUp.exceptionNow())
+                        + "\nPress Ctrl-C to stop them. To start with empty nodes, use --temporary or another --data.";
+            }
+            return setUp.resultNow().isEmpty() ? ready : ready + "\n" + setUp.resultNow();
+        }
+    }
 
     private final NodeHttp http;
     private final StatusDisplay display;
@@ -112,10 +124,7 @@ public final class Supervisor {
         }
         if (!hasReportedReady && areReady && setUp.isDone()) {
             hasReportedReady = true;
-            String warning = setUp.state() == Future.State.SUCCESS
-                    ? setUp.resultNow()
-                    : "The set-up has failed: " + setUp.exceptionNow();
-            display.printMessage(messages.ready() + (warning.isEmpty() ? "" : "\n" + warning));
+            display.printMessage(messages.after(setUp));
         }
         return hasReportedReady && areReady;
     }
