@@ -69,6 +69,14 @@ class ActiveReplicationSimulationTest {
         assertEquals(List.of(), result.violations(), result::report);
     }
 
+    /// A session reads an unfinished write with R = 1, and the only row that holds it then becomes corrupt.
+    @Test
+    void sessionContinuesWithoutAWriteWhoseOnlyCopyIsCorrupt() {
+        Simulation.Result result = Simulation.runWithPurgeBatches(1_012_510_999, Safeguards.ALL, false);
+
+        assertEquals(List.of(), result.violations(), result::report);
+    }
+
     /// Only one run in several hundred needs this safeguard, so the test names a seed.
     @Test
     void needsSafeguardsOfElementChanges() {

@@ -63,6 +63,12 @@ public sealed interface Fact {
     /// @param nanos the time at which the operation ended
     record Shown(long session, Key key, VersionVector context, long sentNanos, long nanos) implements Fact {}
 
+    /// A node's row of a key became unreadable.
+    ///
+    /// @param held the context of that row
+    /// @param elsewhere the merged contexts of the key on all other disks
+    record Corrupted(Key key, VersionVector held, VersionVector elsewhere, long nanos) implements Fact {}
+
     /// The content of the disks of a key's replicas at the moment when the client received the reply to a write.
     ///
     /// @param writeQuorum the write quorum W of the write

@@ -523,10 +523,24 @@ public final class Simulation {
             Key key = cluster.key(random.nextInt(options.keys()));
             world.after(
                     delayWithinFaults(),
-                    () -> victim.corruptRow(
+                    () -> corrupt(
+                            victim,
                             usesRows() && random.nextBoolean()
                                     ? rowsOf(key).stream().findFirst().orElse(key)
                                     : key));
+        }
+    }
+
+    private void corrupt(SimNode victim, Key key) {
+        boolean wasCorrupt = victim.disk().corrupt().contains(key);
+        victim.corruptRow(key);
+        if (!wasCorrupt && victim.disk().corrupt().contains(key)) {
+            VersionVector elsewhere = nodes.stream()
+                    .filter(node -> !node.equals(victim))
+                    .map(node -> node.disk().object(key).context())
+                    .reduce(VersionVector.EMPTY, VersionVector::merge);
+            cluster.history()
+                    .note(new Fact.Corrupted(key, victim.disk().object(key).context(), elsewhere, world.nanos()));
         }
     }
 

@@ -1,9 +1,11 @@
 package io.murmur.sim.check;
 
+import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.sim.Fact;
 import io.murmur.sim.History;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -16,6 +18,9 @@ import java.util.TreeMap;
 ///
 /// A late retry overlaps with the client's next requests, as on a second connection with the session's token. Replies
 /// that arrive while it is under way are not in that token, so they bind only later requests.
+///
+/// A read with R = 1 can show a write that only one replica holds. If that row then becomes corrupt, no rule could show
+/// the write again, and the session continues without it.
 public final class SessionsAreMonotonic implements Checker {
 
     private record Seen(long session, Key key) implements Comparable<Seen> {
@@ -30,10 +35,16 @@ public final class SessionsAreMonotonic implements Checker {
     public void check(History history) {
         // All that a session has seen of a key, by the time of each reply.
         TreeMap<Seen, TreeMap<Long, VersionVector>> seen = new TreeMap<>();
+        List<Fact.Corrupted> corrupted = history.all(Fact.Corrupted.class);
         for (Fact.Shown shown : history.all(Fact.Shown.class)) {
             TreeMap<Long, VersionVector> byTime =
                     seen.computeIfAbsent(new Seen(shown.session(), shown.key()), _ -> new TreeMap<>());
             VersionVector before = seenAt(shown.sentNanos(), byTime);
+            for (Fact.Corrupted row : corrupted) {
+                if (row.key().equals(shown.key()) && row.nanos() <= shown.nanos()) {
+                    before = withoutOnlyCopies(before, row);
+                }
+            }
             VersionVector purged = history.purgedBefore(shown.key(), shown.nanos());
             if (before.size() > 0) {
                 history.judged("SessionsAreMonotonic");
@@ -47,6 +58,18 @@ public final class SessionsAreMonotonic implements Checker {
             }
             byTime.put(shown.nanos(), seenAt(shown.nanos(), byTime).merge(shown.context()));
         }
+    }
+
+    /// Removes the events that no disk held apart from the corrupted row.
+    private static VersionVector withoutOnlyCopies(VersionVector seen, Fact.Corrupted row) {
+        VersionVector remaining = seen;
+        for (int index = 0; index < seen.size(); index++) {
+            ActorId actor = seen.actorAt(index);
+            if (seen.counterAt(index) <= row.held().counterOf(actor)) {
+                remaining = remaining.loweredTo(actor, row.elsewhere().counterOf(actor));
+            }
+        }
+        return remaining;
     }
 
     private static VersionVector seenAt(long nanos, NavigableMap<Long, VersionVector> byTime) {
