@@ -63,8 +63,8 @@ public enum Safeguard {
     /// An addition drops the deadlines of an earlier life of its key. Protects: a new key does not expire.
     NEW_KEY_DROPS_DEADLINE,
 
-    /// An addition keeps a value that has lost under last-writer-wins, if its time keeps a sum alive. Protects: no
-    /// acknowledged increment is lost.
+    /// An addition keeps a value that has lost under last-writer-wins, if its time is that of a sum. Protects: no
+    /// acknowledged increment is lost, and an increment keeps the key's expiry time.
     LOST_VALUE_KEEPS_DEADLINE,
     /// The deadlines and hidden values of a collection end with its last element. Protects: G11.
     END_KEY_WITH_LAST_ELEMENT,
@@ -796,6 +796,10 @@ public enum Safeguard {
     HOLD_MOVED_SUMS,
     /// A replica that is about to leave its partition forwards the reads of a `RENAME`. Protects: G13.
     HOLD_SUMS_AT_STAYING_REPLICA,
+
+    /// A leaving replica sends its deleted sums to the others before it drops them. Until then, no command removes a
+    /// count that lacks such a sum. Protects: counts are conserved (G13).
+    HAND_OVER_DELETED_SUMS,
     /// A writer does not continue a count that a delete has cut. Protects: later increments count.
     NEW_COUNT_AFTER_DELETE,
     /// The hidden rows of a copy cause no purge of its target. Protects: the target is whole, old or new.

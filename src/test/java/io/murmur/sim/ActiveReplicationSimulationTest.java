@@ -369,6 +369,7 @@ class ActiveReplicationSimulationTest {
                     CONFIRM_DELETED_SUMS,
                     HOLD_MOVED_SUMS,
                     HOLD_SUMS_AT_STAYING_REPLICA,
+                    HAND_OVER_DELETED_SUMS,
                     NEW_COUNT_AFTER_DELETE,
                     PURGE_SPARES_COPY,
                     END_FREED_COPY,

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /// events in that range. Once some of them are released, they can no longer be sent to a replica that joins later.
 ///
 /// A leaving replica accepts no more writes. If enough replicas have applied all its events, `ASKING` is followed by
-/// `DROPPING`, which releases the keys without sending them.
+/// `DROPPING`, which releases the keys without sending them, except for rows with deleted sums.
 final class HandoffRound {
 
     /// How the keys leave this node. `PUSH` always sends them. The other two modes drop the keys if enough replicas
@@ -205,6 +205,8 @@ final class HandoffRound {
 
         boolean releasesAtOnce = !settings.safeguards().has(Safeguard.RELEASE_AFTER_HANDOFF);
         if (mode != Mode.PUSH && (completeReplicas.size() >= quorum || releasesAtOnce)) {
+            // A row with deleted sums would show a part of its delete on a replica that lacks the rest.
+            participants.removeIf(replica -> !releasesAtOnce && !completeReplicas.contains(replica));
             startPass(Phase.DROPPING, now, out);
         } else if (mode == Mode.DROP_OR_WAIT || waitsForQuorum) {
             end(out);
@@ -257,7 +259,7 @@ final class HandoffRound {
             KeyHandoff handoff = new KeyHandoff(plan(), listed.key(), participants, correlations);
             inFlight.add(handoff);
             if (phase == Phase.DROPPING) {
-                handoff.release(listed.digest(), now, out);
+                handoff.drop(listed.digest(), now, out);
             } else {
                 handoff.begin(now, out);
             }

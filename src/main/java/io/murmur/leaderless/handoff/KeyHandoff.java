@@ -72,6 +72,8 @@ final class KeyHandoff {
     private boolean isUnread;
     private boolean awaitsHead;
     private boolean released;
+    /// The listed digest of a row that is being [dropped][#drop], and otherwise null.
+    private @Nullable Long droppedDigest;
 
     /// The parameters that all keys of a round share.
     ///
@@ -119,6 +121,17 @@ final class KeyHandoff {
         startPhase(Phase.LOADING, newShowKeyRequest(), List.of(plan.self()), now, out);
     }
 
+    /// Removes a key whose events the replicas already have. A row can also hold deleted sums, which no event carries
+    /// (`rows/ElementRows`). Such a row is pushed first.
+    void drop(long digest, Now now, Outputs<?> out) {
+        if (key.isElementRow() && plan.settings().safeguards().has(Safeguard.HAND_OVER_DELETED_SUMS)) {
+            droppedDigest = digest;
+            begin(now, out);
+        } else {
+            release(digest, now, out);
+        }
+    }
+
     private void startPhase(Phase nextPhase, Message request, List<NodeId> nodes, Now now, Outputs<?> out) {
         phase = nextPhase;
         poll = newPoll(nodes);
@@ -159,7 +172,11 @@ final class KeyHandoff {
     }
 
     private void onLoaded(@Nullable StoredObject loadedValue, Now now, Outputs<?> out) {
-        if (loadedValue == null) {
+        if (droppedDigest != null
+                && (loadedValue == null || loadedValue.superseded().entries().isEmpty())) {
+            release(droppedDigest, now, out);
+            return;
+        } else if (loadedValue == null) {
             abort();
             return;
         }
@@ -213,7 +230,7 @@ final class KeyHandoff {
         if (wasRejectedAsPurged && attempts < ATTEMPTS_MAX) {
             purgeReports.clear();
             startPhase(Phase.CHECKING_PURGE, newShowKeyRequest(), replicas, now, out);
-        } else if (plan.releases() && poll.hasQuorum() && isAccountedFor()) {
+        } else if (poll.hasQuorum() && (droppedDigest != null || (plan.releases() && isAccountedFor()))) {
             release(ObjectDigest.contentOf(object), now, out);
         } else {
             phase = Phase.DONE;
@@ -230,7 +247,7 @@ final class KeyHandoff {
     }
 
     /// Removes the key from this node, unless the digest of its object has changed in the meantime.
-    void release(long digest, Now now, Outputs<?> out) {
+    private void release(long digest, Now now, Outputs<?> out) {
         var release = new ReplicaRequest.Release(newRouting(), key, digest);
         startPhase(Phase.RELEASING, release, List.of(plan.self()), now, out);
     }

@@ -316,7 +316,10 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             // The replica reports missing sums a second time only if the program would replace one of their counts.
             asksAllForSums = !wholeWrites.continues(now);
             wholeWrites.end();
-            if (quorums.read() != null || asksAllForSums) {
+            if (asksAllForSums && target.awaitsHandoff() && task.safeguards().has(Safeguard.HAND_OVER_DELETED_SUMS)) {
+                // A replica that is leaving may be the only one that has the sums.
+                fail(Failure.TRY_AGAIN, out);
+            } else if (quorums.read() != null || asksAllForSums) {
                 phase = Phase.READING;
                 waiting.addAll(lackingSums);
             }

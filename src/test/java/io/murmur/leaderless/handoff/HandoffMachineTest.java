@@ -24,6 +24,7 @@ import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.Totals;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -308,11 +309,7 @@ class HandoffMachineTest {
     /// that to A.
     @Test
     void leavingReplicaWaitsUntilAQuorumHasNoGap() {
-        var leaving = new PartitionMap.ReplicaSet(1, List.of(A, B, C), new Move(Move.Stage.LEAVING, 1, null, D));
-        map = new PartitionMap(
-                2,
-                new Partitions(2),
-                List.of(leaving, PARTITION_MAP.replicaSets().getLast()));
+        letLeave();
         purgeEpoch = 1;
         at(D).clock.addRange(SELF, 1, 4);
         at(A).clock.addRange(SELF, 1, 4);
@@ -326,6 +323,36 @@ class HandoffMachineTest {
         pass(SETTINGS.checkIntervalMillis());
         pass(SETTINGS.checkIntervalMillis());
         assertEquals(Map.of(0, 1L), machine.emptied());
+    }
+
+    @Test
+    void leavingReplicaSendsOnlyDeletedSumsAndOnlyToReplicasThatHaveTheDelete() {
+        letLeave();
+        Key withSum = KEY.elementRow(new byte[] {1});
+        Key withValue = KEY.elementRow(new byte[] {2});
+        Key corrupt = KEY.elementRow(new byte[] {3});
+        Dot count = dot(WRITER, 1);
+        var sum = StoredObject.of(VersionVector.of(count), List.of(), Totals.EMPTY.with(new Totals.Entry(count, 5)));
+        at(D).hold(withSum, sum);
+        at(D).hold(withValue, object(dot(WRITER, 2)));
+        at(D).hold(corrupt, object(dot(WRITER, 3)));
+        unreadable.add(corrupt);
+        List.of(A, B, D).forEach(node -> at(node).clock.addRange(WRITER, 1, 3));
+
+        pass(0);
+
+        assertEquals(Map.of(withSum, sum), at(A).rows);
+        assertEquals(Map.of(withSum, sum), at(B).rows);
+        assertEquals(Map.of(), at(C).rows);
+        assertEquals(Map.of(), at(D).rows);
+    }
+
+    private void letLeave() {
+        var leaving = new PartitionMap.ReplicaSet(1, List.of(A, B, C), new Move(Move.Stage.LEAVING, 1, null, D));
+        map = new PartitionMap(
+                2,
+                new Partitions(2),
+                List.of(leaving, PARTITION_MAP.replicaSets().getLast()));
     }
 
     /// The joining replica may have caught up already, so the key would be left on A alone.

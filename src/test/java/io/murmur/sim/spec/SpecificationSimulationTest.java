@@ -106,6 +106,23 @@ class SpecificationSimulationTest {
                         List.copyOf(OverlapRun.run(seed, safeguards).kinds()));
     }
 
+    /// In this seed, the only replica with a deleted sum leaves before the continued count reaches it.
+    @Test
+    void deletedSumSurvivesTheMoveOfItsReplica() {
+        PinnedSeed.assertNeeds(
+                Safeguard.HAND_OVER_DELETED_SUMS,
+                12_520_179L,
+                (seed, safeguards) ->
+                        List.copyOf(OverlapRun.run(seed, safeguards).kinds()));
+    }
+
+    /// In this seed, a sum has the expiry time of a `SET` that has lost to a delete, and is then incremented.
+    @Test
+    void incrementKeepsTheTimeOfALostValue() {
+        Findings findings = OverlapRun.run(1_012_520_175, Safeguards.ALL);
+        assertEquals(List.of(), findings.kinds(), findings::report);
+    }
+
     @Test
     void targetOfACopyIsAlwaysWhole() {
         check(

@@ -119,7 +119,7 @@ public final class Addition {
     ///
     /// - the markers of earlier removals;
     /// - plain values that have lost under last-writer-wins, which would show again if the winner were removed.
-    ///   They stay while their times keep another value alive;
+    ///   They stay while their times decide when another value expires;
     /// - pending deadlines that apply to no live value, because they belong to an earlier life of the key;
     /// - expired values beyond the limits.
     private static Predicate<Sibling> obsoleteIn(StoredObject current, Terms terms) {
@@ -130,7 +130,7 @@ public final class Addition {
                         .filter(event -> !appliesToLiveValue(event, current, isLost, terms))
                         .toList();
         long keptUpTo = lastKeptExpiryTime(current, terms);
-        boolean keepsLost = prolongsLiveValue(isLost, current, terms);
+        boolean keepsLost = decidesTimeOfLiveValue(isLost, current, terms);
         return sibling -> sibling.isRemoval()
                 || (isLost.test(sibling) && !(keepsLost && sibling.isPlainValue()))
                 || pending.contains(sibling)
@@ -140,8 +140,8 @@ public final class Addition {
                         && current.expiryTimeOf(sibling) <= terms.wallMillis());
     }
 
-    /// Returns whether a live value would expire earlier without the lost values, whose times are deadlines too.
-    private static boolean prolongsLiveValue(Predicate<Sibling> isLost, StoredObject current, Terms terms) {
+    /// Returns whether a live value would expire at another time without the lost values, whose times are deadlines too.
+    private static boolean decidesTimeOfLiveValue(Predicate<Sibling> isLost, StoredObject current, Terms terms) {
         if (terms.conflict() != ConflictRule.LAST_WRITER
                 || !terms.isEnabled(Safeguard.LOST_VALUE_KEEPS_DEADLINE)
                 || current.siblings().stream().noneMatch(isLost)) {
@@ -152,7 +152,7 @@ public final class Addition {
         return without.siblings().stream()
                 .anyMatch(value -> value.isValue()
                         && current.keyExpiryTimeOf(value) > terms.wallMillis()
-                        && without.keyExpiryTimeOf(value) < current.keyExpiryTimeOf(value));
+                        && without.keyExpiryTimeOf(value) != current.keyExpiryTimeOf(value));
     }
 
     private static boolean appliesToLiveValue(
