@@ -91,6 +91,15 @@ class LinkedSimulationTest {
         assertEquals(List.of(), result.violations(), result::report);
     }
 
+    /// Only a leaving replica merges a spool, and the link is cut before the gateway learns that it has a quorum.
+    @Test
+    @Full
+    void gatewayMergesASpoolWhoseHeadArrivesThroughRepair() {
+        LinkedRun.Result result = SeedPool.get(() -> LinkedRun.run(1_012_600_254, Safeguards.ALL));
+
+        assertEquals(List.of(), result.violations(), result::report);
+    }
+
     @Test
     @Full
     void detectsSourceOfMoveThatOvertakesItsTarget() {

@@ -282,7 +282,7 @@ final class LargeCollection implements LocalCollection.Source {
         if (followedHead != null) {
             local.spools()
                     .mergeThoseBegunElsewhere(
-                            followedHead.context(), replica.self().node());
+                            followedHead.context(), replica.self().node(), wholeWrites::awaitsRows);
         }
         announceHeldSums();
         if (wasHiding && !local.isHidingParts() && followedHead != null) {

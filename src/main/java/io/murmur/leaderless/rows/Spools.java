@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the [Spool]s of one collection in its local rows: one row lists them, and each page has a row. Mutable, and
@@ -74,11 +75,13 @@ public final class Spools {
     /// and may have failed since.
     ///
     /// @param known the context of this replica's head
-    public void mergeThoseBegunElsewhere(VersionVector known, NodeId self) {
+    /// @param lacksRows says whether that head announces rows that have not arrived. Only then does a gateway stop
+    ///     waiting for its quorum, because the first head of a spool can also come with another transfer
+    public void mergeThoseBegunElsewhere(VersionVector known, NodeId self, BooleanSupplier lacksRows) {
         for (Spool spool : all()) {
             if (spool.state() == Spool.State.WHOLE
-                    && !spool.id().gateway().equals(self)
-                    && known.dominates(spool.firstHead())) {
+                    && known.dominates(spool.firstHead())
+                    && (!spool.id().gateway().equals(self) || lacksRows.getAsBoolean())) {
                 put(spool.with(Spool.State.MERGING));
             }
         }
