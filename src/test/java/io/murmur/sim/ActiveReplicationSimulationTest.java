@@ -77,6 +77,14 @@ class ActiveReplicationSimulationTest {
         assertEquals(List.of(), result.violations(), result::report);
     }
 
+    /// A paused node sends a message, so another one takes it for reachable and forwards a write to it.
+    @Test
+    void nodeThatIsHeardDuringItsPauseDoesNotCountAsAway() {
+        Simulation.Result result = Simulation.runWithPurgeBatches(2_012_720_962, Safeguards.ALL, false);
+
+        assertEquals(List.of(), result.violations(), result::report);
+    }
+
     /// Only one run in several hundred needs this safeguard, so the test names a seed.
     @Test
     void needsSafeguardsOfElementChanges() {

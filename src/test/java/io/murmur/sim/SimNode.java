@@ -616,6 +616,10 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         } else if (links != null && cluster.indexOf(to) < 0) {
             links.send(to, message);
         } else {
+            if (alive && !isRunning()) {
+                // A paused node still takes the requests of its clients, like a process that gets little CPU time.
+                cluster.conditions().heardWhileAway(index, cluster.world().nanos());
+            }
             network.send(index, cluster.indexOf(to), new Envelope(self, others.peerOf(to), message), waitsMillis);
         }
     }

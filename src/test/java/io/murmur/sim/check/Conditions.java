@@ -90,6 +90,12 @@ public final class Conditions {
         away.get(node).set(on, nanos);
     }
 
+    /// Records that a paused node has sent a message, after which the others consider it reachable for a while.
+    public void heardWhileAway(int node, long nanos) {
+        away(node, false, nanos);
+        away(node, true, nanos);
+    }
+
     /// Records the abilities that the replicas of `node` lack from this time on. They have all other abilities.
     public void unable(int node, Set<Ability> what, long nanos) {
         unable.get(node).forEach((ability, trouble) -> trouble.set(what.contains(ability), nanos));

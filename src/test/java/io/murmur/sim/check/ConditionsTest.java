@@ -39,6 +39,15 @@ class ConditionsTest {
     }
 
     @Test
+    void requiresNoReplyRightAfterAPausedNodeWasHeard() {
+        conditions.away(2, true, 5 * SECOND);
+        conditions.heardWhileAway(2, 9 * SECOND - 1);
+        assertTrue(owes(0, 2));
+        conditions.heardWhileAway(2, 9 * SECOND + 1);
+        assertFalse(owes(0, 2));
+    }
+
+    @Test
     void findsLinksSteadyOnlyIfNoneHasChangedRecently() {
         conditions.linkDown(1, 2, true, 5 * SECOND);
         conditions.linkDown(3, 1, true, 10 * SECOND);
