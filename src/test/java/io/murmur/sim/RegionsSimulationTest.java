@@ -29,6 +29,14 @@ class RegionsSimulationTest {
         LeaderlessSeeds.check(Seeds.of(20, 100), Simulation::runAcrossRegions, MINIMUMS);
     }
 
+    /// A write keeps an expired value, which the other replicas purge before that write reaches them.
+    @Test
+    void writeThatCrossesAPurgeIsAcknowledged() {
+        Simulation.Result result = Simulation.runAcrossRegions(12_830_184);
+
+        assertEquals(List.of(), result.violations(), result::report);
+    }
+
     @Test
     void runsSeedTheSameWayTwice() {
         assertEquals(

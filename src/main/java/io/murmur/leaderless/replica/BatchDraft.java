@@ -207,7 +207,7 @@ final class BatchDraft {
         }
     }
 
-    /// Records that the partition has a write that the coordinator does not send to the other replicas.
+    /// Records that the partition has a write that the other replicas must fetch.
     void markUnpushed(int partition) {
         unpushedPartitions.add(partition);
     }

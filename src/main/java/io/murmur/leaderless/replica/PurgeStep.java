@@ -293,7 +293,14 @@ final class PurgeStep {
         for (int i = 0; i < objects.size(); i++) {
             DeletedKey key = keys.get(i);
             StoredObject current = draft.objectOf(key.key(), objects.get(i));
-            if (!hasDigest(current, key.digest()) || !mayPurge(current, replica, now)) {
+            if (!hasDigest(current, key.digest())) {
+                // A write since the vote has kept an expired value. Replicas that purge the value refuse that write
+                // until they have fetched it themselves, so they are told to.
+                if (current.holdsExpiredAt(now.wallMillis())) {
+                    draft.markUnpushed(replica.state().partition());
+                }
+                continue;
+            } else if (!mayPurge(current, replica, now)) {
                 continue;
             }
             if (!hasSeparateExpiry(current) || !safeguards.has(Safeguard.DELETE_BEFORE_PURGE)) {

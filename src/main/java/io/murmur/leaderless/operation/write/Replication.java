@@ -185,8 +185,8 @@ public final class Replication implements WritePhase {
             out.send(from, wholeObjectRequest);
             return true;
         }
-        // The replica has purged an event that this node still holds. It accepts the object after anti-entropy has
-        // found the difference.
+        // The replica has purged an event that this node still holds. It accepts the object once it has fetched
+        // it, which this node's replica asks for when it gets the purge.
         return refusal == Refusal.SEEN_BEFORE && isCreated();
     }
 }

@@ -39,7 +39,7 @@ public sealed interface ReplicaNotice extends Message {
     ///     [io.murmur.leaderless.value.StoredObject#expiresAt]
     record KeyWillExpire(int partition, long expiresAt) implements ReplicaNotice {}
 
-    /// Asynchronous writes in these partitions are durable here. The other replicas must fetch them.
+    /// Writes in these partitions are durable here, and the other replicas must fetch them. Most are asynchronous.
     record Unpushed(List<Integer> partitions) implements ReplicaNotice {
         public Unpushed {
             partitions = List.copyOf(partitions);
