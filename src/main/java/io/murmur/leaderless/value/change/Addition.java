@@ -140,7 +140,8 @@ public final class Addition {
                         && current.expiryTimeOf(sibling) <= terms.wallMillis());
     }
 
-    /// Returns whether a live value would expire at another time without the lost values, whose times are deadlines too.
+    /// Returns whether a live value would expire at another time without the lost values. Their times are deadlines
+    /// too.
     private static boolean decidesTimeOfLiveValue(Predicate<Sibling> isLost, StoredObject current, Terms terms) {
         if (terms.conflict() != ConflictRule.LAST_WRITER
                 || !terms.isEnabled(Safeguard.LOST_VALUE_KEEPS_DEADLINE)
