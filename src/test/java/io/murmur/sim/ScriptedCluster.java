@@ -339,11 +339,17 @@ public final class ScriptedCluster {
         return epochs == null ? 0 : epochs.moves();
     }
 
-    /// Starts all nodes, and makes the network reliable.
+    /// Starts all nodes, and makes the network and the programs reliable.
     public void endFaults() {
         network.endFaults();
+        endStalls();
         holdRepair(false);
         IntStream.range(0, size()).forEach(this::start);
+    }
+
+    /// Lets no further program exceed its time limit.
+    public void endStalls() {
+        Objects.requireNonNull(cluster.workload()).endStalls();
     }
 
     /// Waits until the replicas among the selected nodes have the same writes. Returns false if they never do.

@@ -45,7 +45,7 @@ public final class Workload {
     private final Commands commands;
     private final CommandRunner runner;
     private final int plainPercent;
-    private final int stallPercent;
+    private int stallPercent;
     private long runnerNanos;
 
     public Workload(World world, int keyCount, boolean setsExpiries, Safeguards safeguards) {
@@ -74,6 +74,11 @@ public final class Workload {
     private long readRunnerClock() {
         runnerNanos += random.nextInt(100) < stallPercent ? STALL_MILLIS * World.MILLI : 0;
         return runnerNanos;
+    }
+
+    /// Lets no further program stall, so that none exceeds its time limit.
+    public void endStalls() {
+        stallPercent = 0;
     }
 
     /// Returns the runner. All lanes can share it, because a batch is decided in one step of the simulation.

@@ -22,9 +22,6 @@ final class RegionRun {
     /// The time in which a healed link has usually delivered all writes.
     private static final long CATCH_UP_MILLIS = 900;
 
-    /// The simulated nodes let a few programs exceed their time limit at random.
-    private static final int READ_ATTEMPTS = 4;
-
     private final SplittableRandom random;
     private final LinkedPair regions;
     private final Findings findings;
@@ -147,14 +144,12 @@ final class RegionRun {
 
     /// Reads all keys in the surviving region, where each must be readable.
     private List<View> readSurvivor(Connection connection, ScriptedCluster survivor) {
+        survivor.endStalls();
         survivor.pass(ScriptedCluster.DETECTION_MILLIS);
         converge(survivor);
         List<View> views = new ArrayList<>();
         for (SequentialClient client : clients) {
-            View view = null;
-            for (int attempt = 0; view == null && attempt < READ_ATTEMPTS; attempt++) {
-                view = client.readCopy(connection);
-            }
+            View view = client.readCopy(connection);
             if (view == null) {
                 findings.check("regions", client.key(), new Mismatch("unreadable", "a reply"));
             }

@@ -196,6 +196,14 @@ class SpecificationSimulationTest {
         assertEquals(List.of(), findings.kinds(), findings::report);
     }
 
+    /// In this seed, the simulation would stall four reads in a row after the loss of a region.
+    @Test
+    void survivingRegionIsReadable() {
+        Findings findings = RegionRun.run(13_010_289, Safeguards.ALL);
+
+        assertEquals(List.of(), findings.kinds(), findings::report);
+    }
+
     @Test
     void findsPartsOfWritesInAnotherRegionIfNoSpoolHoldsThem() {
         var off = Safeguards.without(Safeguard.SPOOL_UNTIL_WHOLE);
