@@ -1,8 +1,8 @@
 # Builds the image from the sources, for amd64 or arm64. See src/docs/operate/installation.md, "Container image".
 # It needs BuildKit, the default builder since Docker 23, or Buildah.
 
-# An image with JDK 25, Maven and glibc.
-ARG BUILDER=maven:3.9-eclipse-temurin-25
+# An image with JDK 25, Maven 3.10 and glibc.
+ARG BUILDER=maven:3.10-eclipse-temurin-25
 # For a shell and tools in the result, use an image with glibc, such as debian:12-slim.
 ARG BASE=scratch
 

@@ -38,7 +38,6 @@
     <nullaway.version>0.13.8</nullaway.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
     <maven-enforcer.version>3.6.3</maven-enforcer.version>
-    <maven-toolchains.version>3.2.0</maven-toolchains.version>
     <maven-resources.version>3.3.1</maven-resources.version>
     <maven-compiler.version>3.15.0</maven-compiler.version>
     <maven-surefire.version>3.5.6</maven-surefire.version>
@@ -282,7 +281,6 @@
     </testResources>
     <plugins>
       <plugin>
-        <!-- Otherwise a mistyped -Pfull would run the default tier and succeed. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>${maven-enforcer.version}</version>
@@ -295,25 +293,17 @@
         </executions>
         <configuration>
           <rules>
+            <requireJavaVersion>
+              <version>[25,)</version>
+              <message>Murmur needs JDK 25 or newer. Set JAVA_HOME, or replace "mvn" with "bin/murmur --maven".</message>
+            </requireJavaVersion>
+            <requireMavenVersion>
+              <version>[3.10,)</version>
+              <message>Murmur needs Maven 3.10 or newer: https://maven.apache.org/download.cgi</message>
+            </requireMavenVersion>
+            <!-- Otherwise a mistyped -Pfull would run the default tier and succeed. -->
             <requireProfileIdsExist/>
           </rules>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>${maven-toolchains.version}</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <version>[25,)</version>
-          <!-- Select a toolchain even if Maven runs on JDK 25, because the "java" on the PATH may be older. -->
-          <useJdk>Never</useJdk>
         </configuration>
       </plugin>
       <plugin>
@@ -363,9 +353,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${maven-surefire.version}</version>
         <configuration>
-          <!-- Use one fork. With more forks, Surefire loads the test classes into Maven's own, older JVM to
-               distribute them. Tests run in parallel inside the fork (see junit-platform.properties). Metaspace and
-               code cache are large, so that loading and compiling classes does not cause full collections. -->
+          <!-- Tests run in parallel inside one fork (see junit-platform.properties). Metaspace and code cache are
+               large, so that loading and compiling classes does not cause full collections. -->
           <forkCount>1</forkCount>
           <argLine>@{argLine} ${jvm.flags} ${javac.exports} -Xms2g -Xmx2g -XX:+UseParallelGC ${jvm.quick}
             -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=512m -XX:SweeperThreshold=50
@@ -573,7 +562,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- mvn -q validate exec:exec@format: formats every source file. "validate" selects the toolchain's JDK 25. -->
+        <!-- mvn -q exec:exec@format: formats every source file. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>${exec-maven.version}</version>
@@ -585,7 +574,7 @@
             </goals>
             <phase>none</phase>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <classpathScope>test</classpathScope>
               <commandlineArgs>${javac.exports} -cp %classpath
                 src/test/java/io/murmur/rules/format/FormatCommand.java</commandlineArgs>
@@ -606,7 +595,6 @@
                 <argument>--quiet</argument>
                 <argument>--batch-mode</argument>
                 <argument>--file=src/pom.xml</argument>
-                <argument>-Pjavadoc</argument>
                 <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
                 <argument>package</argument>
               </arguments>

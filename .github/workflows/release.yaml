@@ -42,6 +42,7 @@ jobs:
           distribution: temurin
           java-version: 25
       - uses: azure/setup-helm@v4
+      - run: .ci/maven-directory >>"$GITHUB_PATH"
       - run: bin/release
       - name: Create the draft
         env:

@@ -21,7 +21,6 @@
     <config.version>1.4.10</config.version>
     <jspecify.version>1.0.1</jspecify.version>
     <micrometer.version>1.17.4</micrometer.version>
-    <maven-toolchains.version>3.2.0</maven-toolchains.version>
     <maven-resources.version>3.3.1</maven-resources.version>
     <maven-compiler.version>3.15.0</maven-compiler.version>
     <maven-surefire.version>3.5.6</maven-surefire.version>
@@ -243,29 +242,13 @@
 
   <profiles>
     <profile>
-      <!-- The javadoc of JDK 17 cannot read Markdown comments, so only JDK 25 builds the Javadoc jar. The server's
-           build passes -Pjavadoc, which finds that JDK even if Maven runs on an older one. -->
+      <!-- The javadoc of JDK 17 cannot read Markdown comments, so only JDK 25 builds the Javadoc jar. -->
       <id>javadoc</id>
       <activation>
         <jdk>[25,)</jdk>
       </activation>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>${maven-toolchains.version}</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-              </execution>
-            </executions>
-            <configuration>
-              <version>[25,)</version>
-            </configuration>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>

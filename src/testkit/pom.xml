@@ -16,7 +16,6 @@
 
     <junit.version>5.14.5</junit.version>
     <maven-enforcer.version>3.6.3</maven-enforcer.version>
-    <maven-toolchains.version>3.2.0</maven-toolchains.version>
     <maven-resources.version>3.3.1</maven-resources.version>
     <maven-compiler.version>3.15.0</maven-compiler.version>
     <maven-surefire.version>3.5.6</maven-surefire.version>
@@ -86,21 +85,6 @@
               <message>The test kit contains the server. Run "mvn install -DskipTests" in the top directory.</message>
             </requireFilesSize>
           </rules>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>${maven-toolchains.version}</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <version>[25,)</version>
         </configuration>
       </plugin>
       <plugin>

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Formats every source file of the repository: `mvn -q validate exec:exec@format`, from the root.
+/// Formats every source file of the repository: `mvn -q exec:exec@format`, from the root.
 ///
 /// Java runs it directly from its source, so it also works while other classes do not compile.
 public final class FormatCommand {

@@ -62,7 +62,7 @@ final class FormatTest {
     void sourcesAreFormatted() throws IOException, InterruptedException {
         List<Path> files =
                 SourceTrees.files().stream().filter(RecentFiles.ofTier()).toList();
-        assertEquals(List.of(), check(files), "run: mvn -q validate exec:exec@format");
+        assertEquals(List.of(), check(files), "run: mvn -q exec:exec@format");
     }
 
     @Test
