@@ -17,38 +17,38 @@
          match. -->
     <scala.binary>2.13</scala.binary>
     <pekko.version>1.7.0</pekko.version>
-    <pekko-http.version>1.3.0</pekko-http.version>
+    <pekko-http.version>1.4.2</pekko-http.version>
     <netty.version>4.2.22.Final</netty.version>
-    <jackson.version>2.21.10</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <config.version>1.4.10</config.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <logback.version>1.6.10</logback.version>
-    <micrometer.version>1.17.4</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <luaj.version>3.0.1</luaj.version>
     <jspecify.version>1.0.1</jspecify.version>
     <caffeine.version>3.3.1</caffeine.version>
     <junit.version>5.14.5</junit.version>
     <archunit.version>1.5.1</archunit.version>
-    <lettuce.version>7.7.0.RELEASE</lettuce.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jedis.version>8.0.2</jedis.version>
     <kubernetes-client.version>27.0.1</kubernetes-client.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.13.8</nullaway.version>
-    <palantir-java-format.version>2.101.0</palantir-java-format.version>
-    <maven-enforcer.version>3.6.3</maven-enforcer.version>
-    <maven-resources.version>3.3.1</maven-resources.version>
-    <maven-compiler.version>3.15.0</maven-compiler.version>
-    <maven-surefire.version>3.5.6</maven-surefire.version>
-    <maven-jar.version>3.4.2</maven-jar.version>
-    <maven-install.version>3.1.4</maven-install.version>
-    <maven-clean.version>3.4.1</maven-clean.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <maven-enforcer.version>3.8.0</maven-enforcer.version>
+    <maven-resources.version>3.5.0</maven-resources.version>
+    <maven-compiler.version>3.16.0</maven-compiler.version>
+    <maven-surefire.version>3.7.0</maven-surefire.version>
+    <maven-jar.version>3.5.1</maven-jar.version>
+    <maven-install.version>3.2.0</maven-install.version>
+    <maven-clean.version>3.5.0</maven-clean.version>
     <maven-shade.version>3.6.2</maven-shade.version>
     <uplot.version>1.6.30</uplot.version>
-    <exec-maven.version>3.6.4</exec-maven.version>
-    <git-commit-id.version>9.2.0</git-commit-id.version>
-    <license-maven.version>2.7.1</license-maven.version>
+    <exec-maven.version>3.8.1</exec-maven.version>
+    <git-commit-id.version>10.1.1</git-commit-id.version>
+    <license-maven.version>2.11.1</license-maven.version>
     <maven-assembly.version>3.8.0</maven-assembly.version>
     <jacoco.version>0.8.16</jacoco.version>
 

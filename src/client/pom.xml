@@ -17,20 +17,20 @@
     <!-- These versions must match the server's build, which runs the client's tests. ClientPomTest checks that. -->
     <netty.version>4.2.22.Final</netty.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <jackson.version>2.21.10</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <config.version>1.4.10</config.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <micrometer.version>1.17.4</micrometer.version>
-    <maven-resources.version>3.3.1</maven-resources.version>
-    <maven-compiler.version>3.15.0</maven-compiler.version>
-    <maven-surefire.version>3.5.6</maven-surefire.version>
-    <maven-jar.version>3.4.2</maven-jar.version>
-    <maven-install.version>3.1.4</maven-install.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <maven-resources.version>3.5.0</maven-resources.version>
+    <maven-compiler.version>3.16.0</maven-compiler.version>
+    <maven-surefire.version>3.7.0</maven-surefire.version>
+    <maven-jar.version>3.5.1</maven-jar.version>
+    <maven-install.version>3.2.0</maven-install.version>
 
     <maven-shade.version>3.6.2</maven-shade.version>
-    <maven-source.version>3.3.1</maven-source.version>
+    <maven-source.version>3.5.0</maven-source.version>
     <maven-javadoc.version>3.12.0</maven-javadoc.version>
-    <maven-dependency.version>3.8.1</maven-dependency.version>
+    <maven-dependency.version>3.11.0</maven-dependency.version>
   </properties>
 
   <dependencies>

@@ -15,12 +15,12 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <junit.version>5.14.5</junit.version>
-    <maven-enforcer.version>3.6.3</maven-enforcer.version>
-    <maven-resources.version>3.3.1</maven-resources.version>
-    <maven-compiler.version>3.15.0</maven-compiler.version>
-    <maven-surefire.version>3.5.6</maven-surefire.version>
-    <maven-jar.version>3.4.2</maven-jar.version>
-    <maven-source.version>3.3.1</maven-source.version>
+    <maven-enforcer.version>3.8.0</maven-enforcer.version>
+    <maven-resources.version>3.5.0</maven-resources.version>
+    <maven-compiler.version>3.16.0</maven-compiler.version>
+    <maven-surefire.version>3.7.0</maven-surefire.version>
+    <maven-jar.version>3.5.1</maven-jar.version>
+    <maven-source.version>3.5.0</maven-source.version>
     <maven-javadoc.version>3.12.0</maven-javadoc.version>
   </properties>
 

@@ -34,6 +34,7 @@ public final class LettuceReader {
         values.printTotal();
     }
 
+    @SuppressWarnings("deprecation") // Existing programs use this cache.
     private static void readWhileOpen(StatefulRedisConnection<String, String> connection, ServedValues values) {
         CacheAccessor<String, String> cache = CacheAccessor.forMap(new ConcurrentHashMap<>());
         try (connection) {

@@ -134,6 +134,7 @@ final class TrackingChecks {
         }
     }
 
+    @SuppressWarnings("deprecation") // Existing programs use this cache.
     void keepsTheCacheOfLettuceCurrent() throws Exception {
         RedisClient client = RedisClient.create("redis://127.0.0.1:" + nodes.plainPort(1));
         var connection = client.connect();

@@ -34,6 +34,7 @@ class CollectionClientsTest {
     private static final int ELEMENTS = 300;
 
     @Test
+    @SuppressWarnings("deprecation") // Existing programs send the older range commands.
     void lettuceReadsCollectionsWithResp3() throws IOException {
         try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), ServerFixture.memory(), 3);
                 RedisClusterClient client = RedisClusterClient.create(RedisURI.builder()
