@@ -19,7 +19,9 @@
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.4.2</pekko-http.version>
     <netty.version>4.2.22.Final</netty.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
+    <!-- The released API of the client has types of Jackson 2. -->
+    <jackson2.version>2.23.1</jackson2.version>
     <config.version>1.4.10</config.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <logback.version>1.6.10</logback.version>
@@ -100,9 +102,16 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson2.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -151,7 +160,7 @@
       <version>${config.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
@@ -194,6 +203,12 @@
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
       <version>${caffeine.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Also for the client. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -17,7 +17,7 @@
     <!-- These versions must match the server's build, which runs the client's tests. ClientPomTest checks that. -->
     <netty.version>4.2.22.Final</netty.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson2.version>2.23.1</jackson2.version>
     <config.version>1.4.10</config.version>
     <jspecify.version>1.0.1</jspecify.version>
     <micrometer.version>1.18.1</micrometer.version>
@@ -75,7 +75,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>${jackson.version}</version>
+      <version>${jackson2.version}</version>
     </dependency>
     <dependency>
       <groupId>com.typesafe</groupId>

@@ -1,7 +1,5 @@
 package io.murmur.load.regions;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.lab.Network;
 import io.murmur.load.target.Ports;
 import io.murmur.load.target.ServerProcess;
@@ -19,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// An etcd cluster with default settings and one member at each site of a simulated network. Only the traffic between
 /// members is delayed.
@@ -112,13 +112,13 @@ final class DelayedEtcd implements AutoCloseable {
         for (int member = 0; member < network.size(); member++) {
             JsonNode status = status(member);
             ids.add(idOf(status));
-            leaders.add(status.path("leader").asText());
+            leaders.add(status.path("leader").asString());
         }
         return leaders.stream().distinct().count() == 1 ? ids.indexOf(leaders.getFirst()) : NO_LEADER;
     }
 
     private static String idOf(JsonNode status) {
-        return status.at("/header/member_id").asText();
+        return status.at("/header/member_id").asString();
     }
 
     private JsonNode status(int member) throws IOException, InterruptedException {

@@ -1,6 +1,5 @@
 package io.murmur.load.regions;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.lab.Figures;
 import io.murmur.lab.Network;
 import io.murmur.lab.Prediction;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /// The latencies of one run over one network, as a Markdown table. It judges each median against its target.
 ///
@@ -53,10 +53,10 @@ final class LatencyTable {
     /// Adds the rows for the output of `murmur lab --json`.
     void addLabResult(JsonNode result) {
         for (JsonNode protocol : result.path("protocols")) {
-            String name = protocol.path("protocol").asText();
+            String name = protocol.path("protocol").asString();
             String leaders = protocol.path("leaders")
                     .valueStream()
-                    .map(leading -> leading.path("location").asText())
+                    .map(leading -> leading.path("location").asString())
                     .collect(Collectors.joining(", "));
             boolean needsMajority = !name.equals("passive");
             int writeRounds = name.equals("three-phase") ? 2 : 1;
@@ -66,10 +66,10 @@ final class LatencyTable {
         }
         JsonNode localReads = result.path("localReads");
         for (String kind :
-                localReads.findValuesAsText("kind").stream().distinct().toList()) {
+                localReads.findValuesAsString("kind").stream().distinct().toList()) {
             List<Cell> cells = localReads
                     .valueStream()
-                    .filter(read -> read.path("kind").asText().equals(kind))
+                    .filter(read -> read.path("kind").asString().equals(kind))
                     .map(Cell::of)
                     .toList();
             addRow("`raft` local read: " + kind, "", cells, false, kind.equals("session") ? 1 : NO_TARGET);

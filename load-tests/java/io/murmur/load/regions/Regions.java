@@ -1,7 +1,5 @@
 package io.murmur.load.regions;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.lab.Network;
 import io.murmur.lab.Prediction;
 import io.murmur.load.bench.Machine;
@@ -16,6 +14,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The command `load-tests/run regions`, which compares the latencies across regions with their targets.
 @Command(

@@ -1,8 +1,5 @@
 package io.murmur.tool;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.murmur.transport.tls.Certificates;
 import io.murmur.transport.tls.TlsFiles;
 import java.io.IOException;
@@ -15,6 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /// Reads and creates objects in the Kubernetes API, with the service account of the pod that runs this command.
 public final class KubernetesApi {
@@ -75,7 +76,7 @@ public final class KubernetesApi {
     public JsonNode get(String path) throws IOException, InterruptedException {
         HttpResponse<byte[]> response = send(http.request(server, path));
         return switch (response.statusCode()) {
-            case OK -> MAPPER.readTree(response.body());
+            case OK -> objectOf(response);
             case NOT_FOUND -> MissingNode.getInstance();
             default -> throw failure(response, "get");
         };
@@ -91,6 +92,15 @@ public final class KubernetesApi {
             case CONFLICT -> false;
             default -> throw failure(response, "create");
         };
+    }
+
+    /// The message omits that of the parser, which may quote a secret.
+    private static JsonNode objectOf(HttpResponse<byte[]> response) throws IOException {
+        try {
+            return MAPPER.readTree(response.body());
+        } catch (JacksonException _) {
+            throw new IOException("GET " + response.uri().getPath() + " returns no JSON");
+        }
     }
 
     /// The message omits the body of the response, which may quote a secret.

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.server.http.Browser;
 import io.murmur.storage.Directories;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Runs `murmur lab` with real nodes. Checks only results that must hold on any machine, and no latencies.
 @Execution(ExecutionMode.CONCURRENT)
@@ -110,7 +110,7 @@ final class LabIT {
 
     private static JsonNode of(String protocol, JsonNode all) {
         return all.valueStream()
-                .filter(one -> one.path("protocol").asText().equals(protocol))
+                .filter(one -> one.path("protocol").asString().equals(protocol))
                 .findFirst()
                 .orElseThrow();
     }
@@ -141,7 +141,7 @@ final class LabIT {
         assertEquals(4 * 3, reads.size());
         for (JsonNode read : reads) {
             assertTrue(read.path("commands").asInt() > 0, read::toString);
-            if (read.path("kind").asText().equals("session-after-write")) {
+            if (read.path("kind").asString().equals("session-after-write")) {
                 assertEquals(0, read.path("stalePercent").asDouble(), read::toString);
             }
         }
@@ -176,7 +176,7 @@ final class LabIT {
                     "yes",
                     of(protocol, fault.path("protocols"))
                             .at("/check/linearizable")
-                            .asText(),
+                            .asString(),
                     fault::toString);
         }
     }

@@ -4,8 +4,6 @@ import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Tests the dashboard's JSON documents on real nodes, with commands in every kind of namespace.
 @Execution(ExecutionMode.CONCURRENT)
@@ -60,7 +60,7 @@ final class DashboardPathTest {
                 long loads = overview.path("loads")
                         .valueStream()
                         .filter(load ->
-                                NAMESPACES.contains(load.path("namespace").asText()))
+                                NAMESPACES.contains(load.path("namespace").asString()))
                         .filter(load -> load.at("/mean/processingSeconds").asDouble() > 0)
                         .count();
                 return loads == 2L * NAMESPACES.size()
@@ -69,7 +69,7 @@ final class DashboardPathTest {
             });
             await("each key is hot", () -> {
                 useEachNamespace(nodes);
-                return get(nodes, "/commands").path("hotKeys").findValuesAsText("key").stream()
+                return get(nodes, "/commands").path("hotKeys").findValuesAsString("key").stream()
                         .sorted()
                         .toList()
                         .equals(NAMESPACES.stream().map(name -> name + ":hot").toList());
@@ -87,7 +87,7 @@ final class DashboardPathTest {
                     "all replicas are available",
                     () -> get(nodes, "/overview")
                             .at("/health/sentence")
-                            .asText()
+                            .asString()
                             .endsWith("the cluster can lose one node."));
             showsAnotherNodesLoadAfterARestart(nodes);
             assertEquals(List.of(), nodes.stops);

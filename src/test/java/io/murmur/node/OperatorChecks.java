@@ -4,8 +4,6 @@ import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,6 +11,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Checks the HTTP pages that show a running cluster to its operator.
 final class OperatorChecks {
@@ -53,8 +53,8 @@ final class OperatorChecks {
         for (String cursor = "0-0"; !cursor.isEmpty(); ) {
             JsonNode page =
                     new JsonMapper().readTree(get(client, nodes, 2, "/keys?match=" + pattern + "&cursor=" + cursor));
-            keys.addAll(page.path("keys").findValuesAsText("key"));
-            cursor = page.path("cursor").asText("");
+            keys.addAll(page.path("keys").findValuesAsString("key"));
+            cursor = page.path("cursor").asString("");
         }
         return keys.stream().sorted().toList();
     }

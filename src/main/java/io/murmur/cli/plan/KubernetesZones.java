@@ -40,7 +40,7 @@ final class KubernetesZones {
             String machine = api.get("/api/v1/namespaces/" + api.namespace() + "/pods/" + pod)
                     .path("spec")
                     .path("nodeName")
-                    .asText();
+                    .asString("");
             if (machine.isEmpty()) {
                 return null;
             }
@@ -48,7 +48,7 @@ final class KubernetesZones {
                     .path("metadata")
                     .path("labels")
                     .path(ZONE_LABEL)
-                    .asText();
+                    .asString("");
             if (zone.isEmpty()) {
                 throw new IOException("its machine " + machine + " has no label " + ZONE_LABEL);
             }

@@ -1,14 +1,14 @@
 package io.murmur.cli.secrets;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.tool.KubernetesApi;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The secrets of one release of the chart, which are named `NAME-SUFFIX`. This class cannot change or delete one.
 final class ReleaseSecrets {
@@ -62,7 +62,7 @@ final class ReleaseSecrets {
     /// Returns the value of a key, or an empty string if the secret lacks it.
     static String valueOf(JsonNode secret, String key) {
         return new String(
-                Base64.getDecoder().decode(secret.path("data").path(key).asText()), StandardCharsets.UTF_8);
+                Base64.getDecoder().decode(secret.path("data").path(key).asString("")), StandardCharsets.UTF_8);
     }
 
     private String collection() {

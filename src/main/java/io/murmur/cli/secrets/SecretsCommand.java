@@ -1,6 +1,5 @@
 package io.murmur.cli.secrets;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigUtil;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
@@ -22,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /// Implements `murmur secrets`. A run that was interrupted can be repeated, and several may run at once.
 @Command(
@@ -124,7 +124,7 @@ public final class SecretsCommand implements Callable<Integer> {
                     Map.of(DNS_NAMES, names));
         }
         String storedNames =
-                stored.path("metadata").path("annotations").path(DNS_NAMES).asText();
+                stored.path("metadata").path("annotations").path(DNS_NAMES).asString("");
         if (!storedNames.isEmpty() && !storedNames.equals(names)) {
             throw new IOException("the certificate in " + secrets.nameOf("tls") + " was issued for other names. Delete"
                     + " that secret and try again, to get a new certificate from the authority "
@@ -156,7 +156,7 @@ public final class SecretsCommand implements Callable<Integer> {
 
     private boolean hasReadyNodes(KubernetesApi api) throws IOException, InterruptedException {
         JsonNode nodes = api.get("/apis/apps/v1/namespaces/" + api.namespace() + "/statefulsets/" + name);
-        return nodes.path("status").path("readyReplicas").asInt() > 0;
+        return nodes.path("status").path("readyReplicas").asInt(0) > 0;
     }
 
     private static String randomPassword() {

@@ -1,12 +1,11 @@
 package io.murmur.lab.dev;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigUtil;
 import io.murmur.config.BadSettings;
 import io.murmur.lab.Network;
 import io.murmur.lab.local.DevNode;
 import io.murmur.lab.playground.PlaygroundServer;
+import io.murmur.server.http.status.JsonFormat;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Json;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 
 /// The directory of a development cluster. For the first node it contains `murmur-1.conf`, `murmur-1/` and
 /// `murmur-1.log`, and likewise for the others. `network.json` has the simulated network, if there is one.
@@ -112,11 +112,11 @@ public record DevDirectory(Path root) {
             return null;
         }
         try {
-            Network network = new JsonMapper().readValue(Files.readAllBytes(file), Network.class);
+            Network network = JsonFormat.builder().build().readValue(Files.readAllBytes(file), Network.class);
             if (network != null && network.size() == nodeCount()) {
                 return network;
             }
-        } catch (JsonProcessingException _) {
+        } catch (JacksonException _) {
             // The message below also covers a file that cannot be parsed.
         }
         throw new CommandFailed(

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.encoding.KeyType;
@@ -42,6 +41,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Runs `murmur explain` against the HTTP server of a [FakeNodeView].
 @Execution(ExecutionMode.CONCURRENT)
@@ -232,7 +232,7 @@ final class ExplainCommandTest {
                         .get("versions")
                         .get(0)
                         .get("event")
-                        .asText());
+                        .asString());
     }
 
     @Test

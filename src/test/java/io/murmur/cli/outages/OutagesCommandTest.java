@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.leaderless.outage.ConflictOutcome;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Runs `murmur outages` against the HTTP servers of three [FakeNodeView]s.
 @Execution(ExecutionMode.CONCURRENT)
@@ -200,8 +200,8 @@ final class OutagesCommandTest {
         var document = new JsonMapper().readTree(output);
         assertEquals(3, document.path("nodes").size());
         var seen = document.path("nodes").path(0).path("cuts").path(0);
-        assertEquals("c", seen.path("peer").asText());
+        assertEquals("c", seen.path("peer").asString());
         assertEquals(1.5, seen.path("agreedSeconds").asDouble());
-        assertEquals("deleted", seen.path("keys").path(0).path("fate").asText());
+        assertEquals("deleted", seen.path("keys").path(0).path("fate").asString());
     }
 }

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.machine.trace.Activity;
 import io.murmur.server.http.FakeNodeView;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Runs `murmur regions` against the HTTP servers of three [FakeNodeView]s.
 final class RegionsCommandTest {
@@ -92,7 +92,7 @@ final class RegionsCommandTest {
                 "{\"node\":\"c\",\"lowerBoundSeconds\":0.049,\"expectedReadSeconds\":0.073,"
                         + "\"expectedWriteSeconds\":0.073,\"measuredWrite\":{\"medianSeconds\":0.052,\"samples\":120}}",
                 document.at("/namespaces/1/waits/2").toString());
-        assertEquals("handover", document.at("/namespaces/1/advice/0/kind").asText());
+        assertEquals("handover", document.at("/namespaces/1/advice/0/kind").asString());
     }
 
     @Test

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
@@ -44,6 +42,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Runs `murmur status` against the HTTP servers of three [FakeNodeView]s.
 @Execution(ExecutionMode.CONCURRENT)
@@ -172,12 +172,12 @@ final class StatusCommandTest {
         JsonNode document = json();
         assertFalse(document.get("healthy").asBoolean());
         JsonNode b = document.get("nodes").get(1);
-        assertEquals("b", b.get("name").asText());
-        assertEquals("connection refused", b.get("silence").asText());
+        assertEquals("b", b.get("name").asString());
+        assertEquals("connection refused", b.get("silence").asString());
         assertFalse(b.has("status"));
         assertEquals(
                 "b does not answer at 127.0.0.1:" + nobody + ": connection refused",
-                document.get("warnings").get(0).asText());
+                document.get("warnings").get(0).asString());
     }
 
     @Test

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cluster.linked.LinkFault;
 import io.murmur.consensus.audit.ComparedReplicas.State;
@@ -37,6 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Runs `murmur verify` against the HTTP server of a [FakeNodeView].
 @Execution(ExecutionMode.CONCURRENT)
@@ -299,7 +299,7 @@ final class VerifyCommandTest {
         view.audit(report(Verdict.UNSETTLED, List.of(), List.of()));
         assertEquals(1, run("--json", "--range", "3-4"));
         JsonNode document = JsonMapper.builder().build().readTree(output);
-        assertEquals("unsettled", document.get("verdict").asText());
+        assertEquals("unsettled", document.get("verdict").asString());
         assertEquals(
                 40,
                 document.get("partitions")

@@ -1,13 +1,5 @@
 package io.murmur.lab.linear;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.io.BufferedWriter;
@@ -21,13 +13,19 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Reads and writes histories as JSON lines, in the format of `src/test/java/io/murmur/lab/linear/HISTORIES.md`.
 public final class HistoryFile {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final Set<String> FIELDS =
@@ -80,7 +78,7 @@ public final class HistoryFile {
         String text = new String(bytes, StandardCharsets.UTF_8);
         boolean isText = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes);
         return isText
-                ? NODES.textNode(text)
+                ? NODES.stringNode(text)
                 : NODES.objectNode().put(BASE64, Base64.getEncoder().encodeToString(bytes));
     }
 
@@ -120,7 +118,7 @@ public final class HistoryFile {
                 if (!line.isBlank()) {
                     history.add(operationOf(MAPPER.readTree(line)));
                 }
-            } catch (JsonProcessingException fault) {
+            } catch (JacksonException fault) {
                 throw new IllegalArgumentException("line " + number + ": " + fault.getOriginalMessage(), fault);
             } catch (IllegalArgumentException fault) {
                 throw new IllegalArgumentException("line " + number + ": " + fault.getMessage(), fault);
@@ -132,10 +130,10 @@ public final class HistoryFile {
     private static Operation operationOf(JsonNode line) {
         require(line.isObject(), "an operation is an object", line);
         for (var field : line.properties()) {
-            require(FIELDS.contains(field.getKey()), "unknown field", NODES.textNode(field.getKey()));
+            require(FIELDS.contains(field.getKey()), "unknown field", NODES.stringNode(field.getKey()));
         }
         JsonNode client = line.path("client");
-        require(client.isTextual(), "\"client\" is a text", client);
+        require(client.isString(), "\"client\" is a text", client);
         require(line.has("command") != line.has("transaction"), "either \"command\" or \"transaction\" is there", line);
         List<Request> commands = new ArrayList<>();
         if (line.has("command")) {
@@ -149,7 +147,7 @@ public final class HistoryFile {
             transaction.forEach(command -> commands.add(commandOf(command)));
         }
         Operation operation = new Operation(
-                client.textValue(), commands, line.has("transaction"), timeOf(line, "sent"), outcomeOf(line));
+                client.stringValue(), commands, line.has("transaction"), timeOf(line, "sent"), outcomeOf(line));
         Facts.requireSupported(operation, Model.ENGINE);
         return operation;
     }
@@ -191,11 +189,11 @@ public final class HistoryFile {
     }
 
     private static byte[] bytesOf(JsonNode text) {
-        if (text.isObject() && text.size() == 1 && text.path(BASE64).isTextual()) {
-            return Base64.getDecoder().decode(text.path(BASE64).textValue());
+        if (text.isObject() && text.size() == 1 && text.path(BASE64).isString()) {
+            return Base64.getDecoder().decode(text.path(BASE64).stringValue());
         }
-        require(text.isTextual(), "a text is a string or {\"base64\": \"...\"}", text);
-        return text.textValue().getBytes(StandardCharsets.UTF_8);
+        require(text.isString(), "a text is a string or {\"base64\": \"...\"}", text);
+        return text.stringValue().getBytes(StandardCharsets.UTF_8);
     }
 
     private static Reply answerOf(JsonNode answer) {
@@ -208,8 +206,8 @@ public final class HistoryFile {
         } else if (answer.isNumber()) {
             require(answer.isIntegralNumber() && answer.canConvertToLong(), "other numbers are texts", answer);
             return Reply.number(answer.longValue());
-        } else if (answer.path(ERROR).isTextual() && answer.size() == 1) {
-            String[] words = answer.path(ERROR).textValue().split(" ", 2);
+        } else if (answer.path(ERROR).isString() && answer.size() == 1) {
+            String[] words = answer.path(ERROR).stringValue().split(" ", 2);
             return new Reply.Failure(words[0], words.length == 1 ? "" : words[1]);
         }
         return Reply.bulk(bytesOf(answer));

@@ -1,20 +1,21 @@
 package io.murmur.rules.released;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.murmur.server.http.status.JsonFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Lists the fields of the JSON documents that the HTTP routes and `--json` print, each with the kind of its value.
 final class JsonFields {
 
-    private static final JsonMapper MAPPER =
-            JsonMapper.builder().disable(MapperFeature.AUTO_DETECT_IS_GETTERS).build();
+    private static final JsonMapper MAPPER = JsonFormat.builder().build();
 
     /// The name of each document in the list, and its class. Only the classes may be renamed.
     private static final Map<String, String> DOCUMENTS = Map.ofEntries(
@@ -54,8 +55,11 @@ final class JsonFields {
     }
 
     private void addFields(String prefix, JavaType record) {
-        for (BeanPropertyDefinition field :
-                MAPPER.getSerializationConfig().introspect(record).findProperties()) {
+        SerializationConfig config = MAPPER.serializationConfig();
+        ClassIntrospector introspector = config.classIntrospectorInstance().forOperation(config);
+        for (BeanPropertyDefinition field : introspector
+                .introspectForSerialization(record, introspector.introspectClassAnnotations(record))
+                .findProperties()) {
             if (field.getPrimaryMember().hasAnnotation(JsonUnwrapped.class)) {
                 addFields(prefix, field.getPrimaryType());
             } else {

@@ -1,7 +1,5 @@
 package io.murmur.rules.released;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigFactory;
 import io.murmur.cli.Main;
 import io.murmur.cli.node.InProcessLauncher;
@@ -16,6 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Lists the flags, JSON fields, HTTP routes, metrics, configuration keys and chart values of this checkout. Each name
 /// is a line that begins with its kind.
@@ -83,7 +83,7 @@ public final class PublicNames {
     /// The schema refuses every value that it does not name.
     private void addChartValues(String path, JsonNode schema, JsonNode root) {
         if (schema.has("$ref")) {
-            addChartValues(path, root.at(schema.get("$ref").asText().substring(1)), root);
+            addChartValues(path, root.at(schema.get("$ref").asString().substring(1)), root);
         }
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
             lines.add("value " + path + property.getKey());

@@ -3,8 +3,6 @@ package io.murmur.server.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.testing.InstalledTool;
 import java.io.IOException;
 import java.net.URI;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A headless Chromium, driven through the WebDriver protocol. The tests need only a few of its requests.
 public final class Browser implements AutoCloseable {
@@ -73,7 +73,7 @@ public final class Browser implements AutoCloseable {
             session += "/"
                     + post("", Map.of("capabilities", Map.of("alwaysMatch", wanted)))
                             .path("sessionId")
-                            .asText();
+                            .asString();
         } catch (Exception | AssertionError failed) {
             close();
             throw failed;
@@ -120,7 +120,7 @@ public final class Browser implements AutoCloseable {
         if (!post("/execute/async", Map.of("script", AWAIT, "args", List.of(List.of(texts))))
                 .asBoolean()) {
             throw new AssertionError(List.of(texts) + " are not all in:\n"
-                    + evaluate("document.body.innerText").asText() + "\n" + errors());
+                    + evaluate("document.body.innerText").asString() + "\n" + errors());
         }
     }
 
@@ -137,8 +137,8 @@ public final class Browser implements AutoCloseable {
     public List<String> errors() throws IOException, InterruptedException {
         List<String> errors = new ArrayList<>();
         for (JsonNode entry : post("/se/log", Map.of("type", "browser"))) {
-            if (!entry.path("source").asText().equals("network")) {
-                errors.add(entry.path("message").asText());
+            if (!entry.path("source").asString().equals("network")) {
+                errors.add(entry.path("message").asString());
             }
         }
         return errors;

@@ -171,7 +171,7 @@ final class DashboardTest {
 
         for (int width : List.of(375, 1_024, 1_360)) {
             browser().resize(width, 800);
-            assertEquals("", browser().evaluate(CUT_OFF).asText(), "cut off at " + width + " pixels");
+            assertEquals("", browser().evaluate(CUT_OFF).asString(), "cut off at " + width + " pixels");
         }
     }
 
@@ -191,7 +191,7 @@ final class DashboardTest {
                 browser()
                         .evaluate("[...document.querySelectorAll('.bar i')].map(i => i.className + ' ' +"
                                 + " i.style.width).join()")
-                        .asText());
+                        .asString());
     }
 
     @Test
@@ -211,7 +211,7 @@ final class DashboardTest {
                 browser()
                         .evaluate("[...document.querySelectorAll('.bar i')].map(i => i.className + ' ' +"
                                 + " i.style.width).join()")
-                        .asText());
+                        .asString());
     }
 
     @Test
@@ -259,7 +259,7 @@ final class DashboardTest {
                 browser()
                         .evaluate("[...new Set([...document.querySelectorAll('path.away')].map(p =>"
                                 + " p.textContent[0]))].join()")
-                        .asText());
+                        .asString());
     }
 
     @Test

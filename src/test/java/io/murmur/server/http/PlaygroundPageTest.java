@@ -38,7 +38,7 @@ final class PlaygroundPageTest {
         try (Browser browser = new Browser()) {
             browser.open("http://127.0.0.1:" + server.getAddress().getPort() + "/#playground");
             browser.awaitText("Both sides write");
-            assertEquals("Stories", browser.evaluate(VISIBLE_CARDS).asText());
+            assertEquals("Stories", browser.evaluate(VISIBLE_CARDS).asString());
 
             state.complete(new WebFile("application/json", STATE));
             browser.awaitText("Replicas", "Click Write or Read in a cell.");

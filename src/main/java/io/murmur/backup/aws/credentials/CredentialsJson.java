@@ -1,11 +1,12 @@
 package io.murmur.backup.aws.credentials;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.backup.aws.AwsCredentials;
 import java.io.IOException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The JSON object that a container agent or a credential process returns.
 final class CredentialsJson {
@@ -23,14 +24,14 @@ final class CredentialsJson {
         try {
             JsonNode root = MAPPER.readTree(json);
             return root.isObject() ? new CredentialsJson(root) : null;
-        } catch (IOException malformed) {
+        } catch (JacksonException _) {
             return null;
         }
     }
 
     /// Returns the value of a field, or an empty string if it is missing or null.
     String text(String field) {
-        return object.path(field).asText("");
+        return object.path(field).asString("");
     }
 
     /// @param tokenField the name of the field with the session token

@@ -1,19 +1,14 @@
 package io.murmur.server.http.status;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Converts the documents of this package to and from JSON. The read methods accept the documents of every release.
 public final class StatusJson {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder()
-            .defaultPropertyInclusion(JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_NULL))
-            // Helper methods such as `isReady()` must not become JSON fields.
-            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+    private static final JsonMapper MAPPER = JsonFormat.builder()
             // A newer release may send fields that this release does not know.
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -137,7 +132,12 @@ public final class StatusJson {
     }
 
     private static <T> T read(byte[] json, Class<T> type) throws IOException {
-        T document = MAPPER.readValue(json, type);
+        T document;
+        try {
+            document = MAPPER.readValue(json, type);
+        } catch (JacksonException malformed) {
+            throw new IOException(malformed.getMessage(), malformed);
+        }
         // Jackson returns null for the JSON text `null`.
         if (document == null) {
             throw new IOException("the document is null");
@@ -146,11 +146,7 @@ public final class StatusJson {
     }
 
     private static byte[] toJson(Object document) {
-        try {
-            return MAPPER.writeValueAsBytes(document);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("a status could not be written as JSON", impossible);
-        }
+        return MAPPER.writeValueAsBytes(document);
     }
 
     /// Parses a [NodeStatus].

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -70,7 +69,8 @@ final class LinkStatusTest {
 
     @Test
     void readsTheStatusOfAnOlderNode() throws Exception {
-        LinkStatus older = new ObjectMapper().readValue("{\"name\":\"west\",\"state\":\"up\"}", LinkStatus.class);
+        LinkStatus older =
+                JsonFormat.builder().build().readValue("{\"name\":\"west\",\"state\":\"up\"}", LinkStatus.class);
 
         assertEquals(
                 List.of(),
