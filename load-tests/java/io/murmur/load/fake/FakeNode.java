@@ -97,7 +97,7 @@ public final class FakeNode implements AutoCloseable {
             in.readLine();
             words.add(new String(word));
         }
-        return words;
+        return List.copyOf(words);
     }
 
     @Override

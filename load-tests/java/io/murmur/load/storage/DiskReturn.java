@@ -71,7 +71,7 @@ public final class DiskReturn implements Callable<Integer> {
             for (int field = 0; field < FIELDS; field++) {
                 words.addAll(List.of("field" + field, value.substring(field * length, (field + 1) * length)));
             }
-            return words;
+            return List.copyOf(words);
         }
 
         List<String> remove(String key) {

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -79,7 +80,7 @@ record ContainerFiles(Path root, Map<String, String> environment) {
         } else if (volume.getProjected() != null) {
             Map<String, String> files = new TreeMap<>();
             volume.getProjected().getSources().forEach(source -> files.putAll(filesOf(release, source)));
-            return files;
+            return Collections.unmodifiableMap(files);
         } else if (volume.getSecret() == null) {
             return Map.of();
         }
@@ -88,7 +89,7 @@ record ContainerFiles(Path root, Map<String, String> environment) {
         if (items != null && !items.isEmpty()) {
             files.keySet().retainAll(items.stream().map(V1KeyToPath::getKey).toList());
         }
-        return files;
+        return Collections.unmodifiableMap(files);
     }
 
     private static Map<String, String> filesOf(Release release, V1VolumeProjection source) {

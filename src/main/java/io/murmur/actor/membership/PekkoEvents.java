@@ -53,7 +53,7 @@ public final class PekkoEvents {
         listed.compute(member.uniqueAddress(), (_, _) -> isAwaited(member) ? boot : null);
         inputs.add(new MembershipInput.ProcessesListed(List.copyOf(listed.values())));
         if (boot == Contact.NO_BOOT) {
-            return inputs;
+            return List.copyOf(inputs);
         }
         boolean isRemoved = event instanceof ClusterEvent.MemberRemoved;
         if (event instanceof ClusterEvent.UnreachableMember) {
@@ -65,7 +65,7 @@ public final class PekkoEvents {
         if (boot == ownBoot) {
             inputs.add(new MembershipInput.TransportChanged(!isRemoved));
         }
-        return inputs;
+        return List.copyOf(inputs);
     }
 
     /// Returns whether Pekko Cluster makes no progress while this process is unreachable.

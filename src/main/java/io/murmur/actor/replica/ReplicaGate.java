@@ -1,6 +1,7 @@
 package io.murmur.actor.replica;
 
 import io.murmur.leaderless.value.change.Refusal;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -56,7 +57,7 @@ public final class ReplicaGate {
         addIf(isDiskFull, Refusal.DISK_FULL, reasons);
         addIf(isIncomplete, Refusal.BOOTSTRAPPING, reasons);
         addIf(isSkewed, Refusal.CLOCK_AHEAD, reasons);
-        return reasons;
+        return Collections.unmodifiableSet(reasons);
     }
 
     /// Returns whether the disk is full but still accepts changes that delete keys or elements.

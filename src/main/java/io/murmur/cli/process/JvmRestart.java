@@ -88,7 +88,7 @@ public final class JvmRestart {
         // The defaults of the start script would have no effect, but would mislead in a list of processes.
         options.removeIf(option -> option.startsWith("-Xms") || option.startsWith("-Xmx"));
         options.addAll(wanted);
-        return options;
+        return List.copyOf(options);
     }
 
     /// Closes the sockets of a debugger or of JMX at the restart, so that the new JVM can bind their ports.

@@ -255,7 +255,7 @@ public final class RecoverCommand implements Callable<Integer> {
             } else if (node.lacksData()) {
                 waitReasons.add(node.node() + " to be filled");
             }
-            return waitReasons;
+            return List.copyOf(waitReasons);
         } catch (CommandFailed unreachable) {
             return List.of("an answer from " + address);
         }

@@ -179,7 +179,7 @@ public record LinkHealth(
                         remoteName(node.name()),
                         remoteName(node.name()) + " does not reach this region; murmur status there names the cause")));
         addMissingLinks(peer, faults);
-        return faults;
+        return List.copyOf(faults);
     }
 
     /// Returns the other cluster's links to third ones with which this cluster is not linked.

@@ -91,7 +91,7 @@ final class Projections {
                 projected.add(new Operation(operation.client(), commands, true, operation.sentNanos(), outcome));
             }
         }
-        return projected;
+        return List.copyOf(projected);
     }
 
     /// Returns the replies to the commands of a transaction, or an empty list if the individual replies are

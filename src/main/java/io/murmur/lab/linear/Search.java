@@ -192,8 +192,8 @@ final class Search {
             latestStates.clear();
         }
         Integer first = preferred.get(choiceKey(event, choicesAtEvent));
-        boolean isOpen = first != null && !isPlaced[first];
-        frames.add(new Frame(event, due, isOpen ? first : due, state, trailLength, choicesAtEvent, placedHash));
+        int next = first != null && !isPlaced[first] ? first : due;
+        frames.add(new Frame(event, due, next, state, trailLength, choicesAtEvent, placedHash));
     }
 
     private static long choiceKey(int event, int choicesAtEvent) {

@@ -249,7 +249,7 @@ public final class VictimChecks {
                 release(check);
             }
         }
-        return evictions;
+        return List.copyOf(evictions);
     }
 
     /// Returns whether the last attempt has timed out.

@@ -217,7 +217,7 @@ final class PartialWrites {
         hiddenCount = found.size() < max ? 0 : hiddenCount - found.size();
         nextHidden = hiddenCount == 0 ? Value.EMPTY.bytes() : found.lastKey().bytes();
         expose();
-        return names;
+        return List.copyOf(names);
     }
 
     private byte[] keyOf(Value name) {

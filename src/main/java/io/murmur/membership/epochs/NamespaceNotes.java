@@ -29,7 +29,7 @@ final class NamespaceNotes {
         if (!earlier.isLeaderless()) {
             notes.add("the namespace " + name + " loses its fences, its loaded scripts and the ids of KV.ONCE");
         }
-        return notes;
+        return List.copyOf(notes);
     }
 
     /// Returns a warning for each guarantee that the change gives up. Warnings that already applied are left out.

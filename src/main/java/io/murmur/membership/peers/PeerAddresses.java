@@ -75,7 +75,7 @@ public final class PeerAddresses {
         lookUpInBackground(() -> otherForms.put(target, otherFormsOf(target)));
         List<String> forms = new ArrayList<>(otherForms.getOrDefault(target, List.of()));
         forms.addFirst(target);
-        return forms;
+        return List.copyOf(forms);
     }
 
     /// Returns the other forms of an address: with the host in lower case, short, fully qualified, and as an IP

@@ -68,17 +68,17 @@ final class LiveValues {
         if (keeper != null) {
             keep(object, keeper);
         }
-        if (object instanceof Table table) {
-            return table.addReferencesTo(this);
-        } else if (object instanceof Closure closure) {
-            return closure.addReferencesTo(this);
-        } else if (object instanceof Code code) {
-            add(code.sourceName);
-            addAll(code.constants);
-            addAll(code.functions);
-            return CODE_BYTES + (long) INSTRUCTION_BYTES * code.prototype.code.length;
-        }
-        return ((Builtin) object).retainedBytes();
+        return switch (object) {
+            case Table table -> table.addReferencesTo(this);
+            case Closure closure -> closure.addReferencesTo(this);
+            case Code code -> {
+                add(code.sourceName);
+                addAll(code.constants);
+                addAll(code.functions);
+                yield CODE_BYTES + (long) INSTRUCTION_BYTES * code.prototype.code.length;
+            }
+            default -> ((Builtin) object).retainedBytes();
+        };
     }
 
     private static void keep(Object object, KeptValues kept) {

@@ -17,6 +17,7 @@ import io.murmur.storage.rows.StoredRows;
 import io.murmur.storage.rows.StoredRows.ExpiryMark;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -339,7 +340,7 @@ public final class RecentRows implements Rows {
                 || hasGivenUp
                 || found.hasMore()
                 || (limit > 1 && hasOverdueFields(expired, wallMillis - OVERDUE_MILLIS));
-        return expired;
+        return Collections.unmodifiableList(expired);
     }
 
     /// Returns whether any of the rows has a field that expired before `overdueMillis`. One search removes only a

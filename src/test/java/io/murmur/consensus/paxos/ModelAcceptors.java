@@ -100,14 +100,13 @@ final class ModelAcceptors {
         }
 
         private PaxosMessage.@Nullable Answer on(Message message) {
-            if (message instanceof PaxosMessage.Ask ask) {
-                return acceptor.handle(ask);
-            } else if (message instanceof PaxosMessage.Purge purge) {
-                acceptor.purge(purge);
-            } else if (message == Fault.RESTART) {
-                acceptor = new Acceptor(registers, ledger, site);
-            } else {
-                IntStream.rangeClosed(0, Acceptor.AGE_MAX).forEach(_ -> acceptor.age());
+            switch (message) {
+                case PaxosMessage.Ask ask -> {
+                    return acceptor.handle(ask);
+                }
+                case PaxosMessage.Purge purge -> acceptor.purge(purge);
+                case Fault fault when fault == Fault.RESTART -> acceptor = new Acceptor(registers, ledger, site);
+                default -> IntStream.rangeClosed(0, Acceptor.AGE_MAX).forEach(_ -> acceptor.age());
             }
             return null;
         }

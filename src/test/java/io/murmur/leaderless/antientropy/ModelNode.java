@@ -275,7 +275,7 @@ public final class ModelNode implements Holdings {
                 replies.add(reply);
             }
         }
-        return replies;
+        return List.copyOf(replies);
     }
 
     /// Applies a write of `writer` that has reached this node.

@@ -337,7 +337,7 @@ public final class ThreeNodes {
         return shownAt("a");
     }
 
-    /// Returns what one replica shows: `none`, `7`, `{x y}`, `{f=1}` or `about 2`, followed by the expiry time if any.
+    /// Returns what one replica shows: "none", "7", "{x y}", "{f=1}" or "about 2", followed by the expiry time if any.
     public String shownAt(String node) {
         String contents = switch (read(node, "TYPE k")) {
             case "none" -> "none";

@@ -60,6 +60,9 @@ final class JsonFields {
         for (BeanPropertyDefinition field : introspector
                 .introspectForSerialization(record, introspector.introspectClassAnnotations(record))
                 .findProperties()) {
+            if (!field.couldSerialize()) {
+                continue;
+            }
             if (field.getPrimaryMember().hasAnnotation(JsonUnwrapped.class)) {
                 addFields(prefix, field.getPrimaryType());
             } else {

@@ -77,13 +77,15 @@ final class Commands {
 
     /// Returns a command that changes the key.
     SimCommand write(WorkloadKey key) {
-        if (key.kind() == KeyKind.LOCK) {
-            return lock(key);
-        } else if (key.kind() == KeyKind.QUEUE) {
-            return queue(key);
-        } else if (key.kind() == KeyKind.MIXED) {
-            return mixed(key);
-        }
+        return switch (key.kind()) {
+            case LOCK -> lock(key);
+            case QUEUE -> queue(key);
+            case MIXED -> mixed(key);
+            case TEXT, HASH, SCORES, LIST, SET, HYPERLOGLOG -> writeCell(key);
+        };
+    }
+
+    private SimCommand writeCell(WorkloadKey key) {
         Cell cell = pick(key.cells());
         if (setsExpiries && random.nextInt(5) == 0) {
             return key.kind() == KeyKind.HASH && random.nextInt(3) != 0 ? expireField(key, cell) : expire(key);

@@ -228,6 +228,6 @@ public final class SettingsText {
             }
             entries.put(entry.substring(0, braceIndex), values);
         }
-        return entries;
+        return Collections.unmodifiableSortedMap(entries);
     }
 }

@@ -19,8 +19,6 @@ final class ReplyObjects {
     static List<KeyedObject> of(SyncRequest request, SyncReply reply) {
         if (reply instanceof SyncReply.MissingSent page) {
             return page.objects();
-        } else if (reply instanceof SyncReply.ObjectsSent page) {
-            return page.objects();
         } else if (reply instanceof SyncReply.KeysShown shown && request instanceof SyncRequest.ShowKeys show) {
             return IntStream.range(0, shown.objects().size())
                     .mapToObj(index -> new KeyedObject(
@@ -29,7 +27,7 @@ final class ReplyObjects {
                             shown.objects().get(index)))
                     .toList();
         }
-        return List.of();
+        return reply instanceof SyncReply.ObjectsSent page ? page.objects() : List.of();
     }
 
     /// Returns `reply` with `object` as its last object.

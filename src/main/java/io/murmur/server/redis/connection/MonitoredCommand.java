@@ -101,7 +101,7 @@ record MonitoredCommand(CommandFacts facts, CommandHandler handler, CommandRegis
         }
         keyCommands.forEachRemaining(command -> requests.add(command.request()));
         requests.removeIf(queued -> !isShown(registry.factsOf(queued)));
-        return requests;
+        return List.copyOf(requests);
     }
 
     private void show(Session session, List<Request> queuedCommands, Request request) {

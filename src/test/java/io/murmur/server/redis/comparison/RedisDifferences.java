@@ -121,7 +121,7 @@ public final class RedisDifferences {
             Pattern part = rule.part();
             if (part == null) {
                 used.add(rule);
-                return used;
+                return List.copyOf(used);
             }
             if (!partsOf(part, rest.theirs()).equals(partsOf(part, rest.ours()))) {
                 used.add(rule);
@@ -129,7 +129,7 @@ public final class RedisDifferences {
                         rest.aspect(), rest.line(), without(part, rest.theirs()), without(part, rest.ours()));
             }
             if (rest.isOnlyUndefined()) {
-                return used;
+                return List.copyOf(used);
             }
         }
         return List.of();

@@ -166,7 +166,7 @@ final class ServerComparison {
                 findings.add(new Finding("watch", line, theirs.watch(), ours.watch()));
             }
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     private void judge(Trial trial, Outcome theirs, Outcome ours) throws IOException {
