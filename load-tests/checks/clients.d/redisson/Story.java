@@ -110,8 +110,8 @@ final class Story {
         passed("scan");
 
         try {
-            db.getList(prefix + "list").add("x");
-            throw new AssertionError("a list was taken");
+            db.getList(prefix + "list").fastSet(0, "x");
+            throw new AssertionError("LSET was accepted");
         } catch (RedisException refusal) {
             expect(true, refusal.getMessage().contains("protocol = raft"));
         }

@@ -135,8 +135,8 @@ final class Story {
         passed("scan");
 
         try {
-            db.opsForList().leftPush(prefix + "list", "x");
-            throw new AssertionError("a list was taken");
+            db.opsForList().set(prefix + "list", 0, "x");
+            throw new AssertionError("LSET was accepted");
         } catch (DataAccessException refusal) {
             expect(
                     true,
