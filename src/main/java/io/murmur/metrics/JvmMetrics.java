@@ -17,8 +17,9 @@ final class JvmMetrics implements AutoCloseable {
 
     JvmMetrics(MeterRegistry registry) {
         new JvmMemoryMetrics().bindTo(registry);
-        // For buffer pools, only the number of used bytes is of interest.
-        for (String name : List.of("jvm.buffer.count", "jvm.buffer.total.capacity")) {
+        // For buffer pools, only the number of used bytes is of interest. `jvm.gc.live.data.size` already has the heap
+        // after a collection.
+        for (String name : List.of("jvm.buffer.count", "jvm.buffer.total.capacity", "jvm.memory.used_after_last_gc")) {
             registry.find(name).meters().forEach(registry::remove);
         }
         gcMetrics.bindTo(registry);
