@@ -9,6 +9,7 @@ import io.murmur.server.redis.fixture.ServerFixture;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.csc.CacheConfig;
 
@@ -34,6 +35,10 @@ final class ServerNameTest {
         try (ServerFixture server = serverWith(Files.readString(Path.of("config/redis.conf")));
                 RedisClient jedis = RedisClient.builder()
                         .hostAndPort("127.0.0.1", server.server(0).singlePort())
+                        // If its first reply takes over 2 s, Jedis by default concludes that RESP3 is missing.
+                        .clientConfig(DefaultJedisClientConfig.builder()
+                                .timeoutMillis(60_000)
+                                .build())
                         .cacheConfig(CacheConfig.builder().build())
                         .build()) {
             jedis.set("price", "5");
