@@ -87,7 +87,7 @@ final class HistoryFileTest {
         "answered":2    | "answerd":2    | unknown field, but here is "answerd"
         "sent":1        | "sent":1.5     | "sent" is a whole number, but here is 1.5
         "sent":1        | "sent":3       | the answer came before the operation was sent
-        "sent":1        | "sent":1,"sent":1 | Duplicate field 'sent'
+        "sent":1        | "sent":1,"sent":1 | Duplicate Object property "sent"
         "client":"c1"   | "client":7     | "client" is a text, but here is 7
         "answer":"OK"   | "answer":0.5   | other numbers are texts, but here is 0.5
         "answer":"OK"   | "answer":true  | a text is a string or {"base64": "..."}, but here is true
