@@ -44,12 +44,12 @@ public final class Ports {
         return List.copyOf(ports);
     }
 
-    /// Reserves all ports that `murmur dev` derives from `--base-port` for three nodes, and returns that base.
+    /// Reserves all ports that `murmur dev` derives from `--base-port` for up to two regions, and returns that base.
     public static int freeDevBase() throws IOException {
-        return freeBase(IntStream.of(0, 100, 200, 300, 320)
-                .flatMap(offset -> IntStream.rangeClosed(offset, offset + 3))
-                .boxed()
-                .toList());
+        IntStream nodes =
+                IntStream.of(0, 100, 200, 300, 320).flatMap(offset -> IntStream.rangeClosed(offset, offset + 6));
+        IntStream links = IntStream.of(311, 312);
+        return freeBase(IntStream.concat(nodes, links).boxed().toList());
     }
 
     /// Reserves the ports at the given offsets from a base port, and returns that base.
