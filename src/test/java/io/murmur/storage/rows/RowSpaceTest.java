@@ -192,7 +192,7 @@ final class RowSpaceTest {
     }
 
     @Test
-    void freesSpaceAfterASnapshotIsReleased() throws IOException {
+    void freesSpaceAfterASnapshotIsReleased() throws Exception {
         try (RocksRows rows = open()) {
             write(rows, numbered(0, 80, 100_000));
             FrozenRows.StoredSnapshot snapshot = rows.freeze(GROUP);
@@ -200,7 +200,8 @@ final class RowSpaceTest {
             assertEquals(0, idle(rows));
             snapshot.release();
             idle(rows);
-            assertTrue(rows.fileBytes() < MIB);
+            // After a release, RocksDB rewrites the oldest file by itself, which can block the compaction.
+            await("the space is free", () -> !rows.compactIfDue(_ -> true) && rows.fileBytes() < MIB);
         }
     }
 }
