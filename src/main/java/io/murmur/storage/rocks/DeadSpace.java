@@ -23,6 +23,8 @@ import org.rocksdb.RocksDBException;
 /// | few | at every third inspection |
 /// | many | at every sixth. Space that these writes would soon fill again is left to RocksDB |
 ///
+/// A family that is smaller than those writes is not measured at all.
+///
 /// Any thread may call [#addWritten]. The other methods block, and belong to one thread.
 public final class DeadSpace {
 
@@ -100,11 +102,17 @@ public final class DeadSpace {
             if (bytes < DEAD_BYTES_MIN || dueFamilies.containsKey(family)) {
                 continue;
             }
+            double refilledBytes = isShortOfSpace ? 0 : (double) REFILL_INTERVALS * written;
+            if (bytes < refilledBytes) {
+                // No result could justify a compaction, and a sample costs as much as thousands of writes.
+                isMeasurementDue = true;
+                continue;
+            }
             double share = SpaceSample.deadShare(rocks, family, files);
             if (share < (isShortOfSpace ? SHORTAGE_SHARE_MIN : DEAD_SHARE_MIN) || share * bytes < DEAD_BYTES_MIN) {
                 continue;
             }
-            boolean isWorthwhile = isShortOfSpace || share * bytes >= (double) REFILL_INTERVALS * written;
+            boolean isWorthwhile = share * bytes >= refilledBytes;
             if (isWorthwhile && hasSpaceFor.test(rocks.getLongProperty(family, "rocksdb.cur-size-all-mem-tables"))) {
                 begin(family);
             } else {
