@@ -425,8 +425,10 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     }
 
     private @Nullable CommandRunner runnerFor(List<Loaded> batch) {
-        if (runner == null && batch.stream().anyMatch(loaded -> loaded.request() instanceof ReplicaRequest.Execute)) {
-            runner = dependencies.runners().get();
+        for (int i = 0; runner == null && i < batch.size(); i++) {
+            if (batch.get(i).request() instanceof ReplicaRequest.Execute) {
+                runner = dependencies.runners().get();
+            }
         }
         if (runner != null) {
             runner.beginBatch();
@@ -444,12 +446,13 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         batch.shareObjects(dependencies.dataDirectory().objects());
         // The objects are still in the CPU's cache. If the write fails, the lane restarts and counts again.
         capacity.onBatchDecided(batch);
+        int createdEvents = outputs.ownEventsOf(batch);
         long handedOverNanos = dependencies.clock().nanos();
         trim.addEvents(decision.events().size());
         return Effect().persist(batch).thenRun((LaneState state) -> {
             outputs.waitedForDisk(batch.writeBeganNanos() - handedOverNanos);
             outputs.onBatchDurable(batch, state);
-
+            dependencies.statistics().eventsCreated(createdEvents);
             collections.onBatchDurable(batch);
             finish(decision);
         });

@@ -89,17 +89,23 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
         if (extendsLease(batch)) {
             raiseChainFloor();
         }
-        int createdEvents = 0;
         for (Recorded recorded : batch.recorded()) {
-            createdEvents += ownDotsOf(recorded);
             RowChange row = recorded.row();
             if (row != null) {
                 dependencies.stored().accept(row);
             }
         }
-        dependencies.statistics().eventsCreated(createdEvents);
         publishKeyCounts(batch, state);
         publishApplied(batch, state);
+    }
+
+    /// Returns the number of events that this node has created in a batch.
+    int ownEventsOf(LaneBatch batch) {
+        int count = 0;
+        for (Recorded recorded : batch.recorded()) {
+            count += ownDotsOf(recorded);
+        }
+        return count;
     }
 
     private int ownDotsOf(Recorded recorded) {
