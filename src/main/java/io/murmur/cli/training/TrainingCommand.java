@@ -43,7 +43,8 @@ public final class TrainingCommand implements Callable<Integer> {
             for (Ports node : nodes) {
                 running.add(launcher.start(settings(directory, node, nodes), false));
             }
-            TrainingWorkload.run(nodes.getFirst().redis(), nodes.getFirst().http());
+            TrainingWorkload.run(
+                    nodes.stream().map(Ports::redis).toList(), nodes.getFirst().http());
         } finally {
             for (RunningNode node : running.reversed()) {
                 node.stop();

@@ -2,10 +2,10 @@ package io.murmur.cli.training;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -18,7 +18,7 @@ final class TrainingWorkload {
     /// One key prefix for each namespace of the training node, so that the code of each protocol runs.
     private static final List<String> PREFIXES = List.of("key", "passive:", "raft:", "paxos:");
 
-    private static final int ROUNDS = 600;
+    private static final int ROUNDS = 400;
 
     /// The rounds that use counters and collections. From the second one, a leaderless collection has rows.
     private static final int COLLECTION_ROUNDS = 12;
@@ -26,15 +26,21 @@ final class TrainingWorkload {
     private static final int ELEMENTS_PER_ROUND = 40;
     private static final int PIPELINE_ROUNDS = 80;
     private static final int KEYS_PER_PIPELINE = 16;
+    private static final int CONCURRENT_ROUNDS = 60;
+    private static final int CONCURRENT_CLIENTS = 16;
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long READY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private TrainingWorkload() {}
 
-    static void run(int redisPort, int httpPort) throws IOException {
-        awaitService(redisPort);
-        try (Socket redis = connect(redisPort)) {
+    /// @param redisPorts the ports of all nodes. Most requests go to the first
+    static void run(List<Integer> redisPorts, int httpPort) throws IOException {
+        for (int port : redisPorts) {
+            awaitService(port);
+        }
+        useManyClients(redisPorts);
+        try (Socket redis = connect(redisPorts.getFirst())) {
             for (int round = 0; round < ROUNDS; round++) {
                 String key = PREFIXES.get(round % PREFIXES.size()) + round % 100;
                 send(redis, "SET " + key + " some-value");
@@ -64,8 +70,39 @@ final class TrainingWorkload {
         }
         for (String path : new String[] {"/health/ready", "/status", "/metrics"}) {
             try (Socket http = connect(httpPort)) {
-                send(http, "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n");
+                write(http, "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+                read(http);
             }
+        }
+    }
+
+    /// Sends single commands on many connections at once, so that they share batches, and some are forwarded.
+    private static void useManyClients(List<Integer> ports) throws IOException {
+        List<Socket> clients = new ArrayList<>();
+        try {
+            for (int client = 0; client < CONCURRENT_CLIENTS; client++) {
+                clients.add(connect(ports.get(client % ports.size())));
+            }
+            for (int round = 0; round < CONCURRENT_ROUNDS; round++) {
+                for (String command : List.of("SET %sd%d value", "GET %sd%d", "GET %se%d", "INCR %sf%d")) {
+                    sendToAll(clients, command, "", round / 2 * CONCURRENT_CLIENTS);
+                    sendToAll(clients, command, "raft:", round / 2 * CONCURRENT_CLIENTS);
+                }
+                sendToAll(clients, "LPUSH %slist %d", "raft:", 0);
+            }
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
+        }
+    }
+
+    private static void sendToAll(List<Socket> clients, String command, String prefix, int first) throws IOException {
+        for (int client = 0; client < clients.size(); client++) {
+            write(clients.get(client), encode(command.formatted(prefix, first + client)));
+        }
+        for (Socket client : clients) {
+            read(client);
         }
     }
 
@@ -95,9 +132,10 @@ final class TrainingWorkload {
                 "SET %sa%d value",
                 "SET %sb%d value EX 100", "GET %sa%d", "INCR %sc%d", "HSET %slarge %d value", "HGET %slarge %d")) {
             String requests = IntStream.range(0, KEYS_PER_PIPELINE)
-                    .mapToObj(key -> command.formatted(prefix, round % 8 * KEYS_PER_PIPELINE + key) + "\r\n")
+                    .mapToObj(key -> encode(command.formatted(prefix, round % 8 * KEYS_PER_PIPELINE + key)))
                     .collect(Collectors.joining());
-            String replies = send(redis, requests + "ECHO end");
+            write(redis, requests + encode("ECHO end"));
+            String replies = read(redis);
             while (!replies.endsWith("end\r\n")) {
                 replies += read(redis);
             }
@@ -134,12 +172,28 @@ final class TrainingWorkload {
         return socket;
     }
 
-    /// Sends a request and returns the first part of the response. The training run does not need the rest.
-    private static String send(Socket socket, String line) throws IOException {
-        OutputStream out = socket.getOutputStream();
-        out.write((line + "\r\n").getBytes(StandardCharsets.UTF_8));
-        out.flush();
+    /// Sends a command and returns the first part of the reply. The training run does not need the rest.
+    private static String send(Socket socket, String command) throws IOException {
+        write(socket, encode(command));
         return read(socket);
+    }
+
+    /// Encodes ASCII words as an array, as clients do. A profile of inline commands would mislead the compiler.
+    private static String encode(String command) {
+        String[] words = command.split(" ", -1);
+        StringBuilder request = new StringBuilder("*" + words.length + "\r\n");
+        for (String word : words) {
+            request.append('$')
+                    .append(word.length())
+                    .append("\r\n")
+                    .append(word)
+                    .append("\r\n");
+        }
+        return request.toString();
+    }
+
+    private static void write(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String read(Socket socket) throws IOException {
