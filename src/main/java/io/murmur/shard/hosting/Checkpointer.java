@@ -26,7 +26,7 @@ final class Checkpointer {
     private static final int FLUSH_INTERVAL_MILLIS = 60_000;
 
     /// The size of the log at which the rows are flushed, if the heap allows that much. It keeps a restart short.
-    private static final long REPLAYED_BYTES_MAX = 24 << 20;
+    private static final long REPLAYED_BYTES_MAX = 48 << 20;
 
     /// The shard waits for a running checkpoint when the log to replay reaches this multiple of `dirtyBytesMax`. That
     /// log includes the part that is being flushed, and the rest must hold the writes during a whole flush.
@@ -36,7 +36,7 @@ final class Checkpointer {
     private static final int QUIET_DIVISOR = 64;
 
     /// A shard that is not quiet begins a checkpoint after this number of ticks.
-    private static final int BUSY_TICKS_MAX = 5;
+    private static final int BUSY_TICKS_MAX = 10;
 
     /// The groups release their applied entries from memory when the log has grown by this number of bytes per group,
     /// within the two limits below. Every garbage collection copies the entries that are still in memory.
