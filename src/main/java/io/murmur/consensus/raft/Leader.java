@@ -190,6 +190,10 @@ final class Leader implements Role {
         return reachedByMajority(round, follower -> follower.round);
     }
 
+    boolean isRoundSentToMajority() {
+        return isReachedByMajority(round, round, follower -> follower.sentRound);
+    }
+
     /// Returns the highest number that a majority of the replicas has reached. With so few replicas, counting is
     /// cheaper than sorting.
     private long reachedByMajority(long leaderValue, ToLongFunction<Progress> followerValue) {

@@ -387,13 +387,33 @@ public final class RaftReplica {
         if (role instanceof Leader leaderState) {
             for (Leader.Progress follower : leaderState.followers) {
                 boolean hasNews = maySendEntries(follower)
-                        || follower.sentRound < leaderState.round
+                        || needsRound(leaderState, follower, step)
                         || (follower.sentCommitIndex < commitIndex && isFar(follower.node, step));
                 if (hasNews && follower.maySend(step)) {
                     sendAppend(leaderState, follower, step);
                 }
             }
         }
+    }
+
+    /// Returns whether a follower must be sent the newest confirmation round now.
+    ///
+    /// If all followers can reply at once, the round goes only to as many as a majority needs, and only to those
+    /// that have acknowledged their last one. If one stalls, the next round or the next [#tick] goes to the others.
+    private boolean needsRound(Leader leaderState, Leader.Progress follower, RaftStep step) {
+        return follower.sentRound < leaderState.round
+                && (!canAllReplyAtOnce(leaderState, step)
+                        || (follower.round >= follower.sentRound && !leaderState.isRoundSentToMajority()));
+    }
+
+    /// Returns whether all followers are near, and none may be busy syncing entries.
+    private boolean canAllReplyAtOnce(Leader leaderState, RaftStep step) {
+        for (Leader.Progress follower : leaderState.followers) {
+            if (follower.matchIndex < entries.lastIndex() || isFar(follower.node, step)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Returns whether there are entries for a follower, and the limits on entries in flight allow sending them.
@@ -673,6 +693,7 @@ public final class RaftReplica {
         switch (role) {
             case Leader leaderState -> {
                 resendUnacknowledged(leaderState, step);
+                sendRoundToOthers(leaderState, step);
                 handOver(leaderState, step);
             }
             case Role.Follower followerState -> {
@@ -691,6 +712,17 @@ public final class RaftReplica {
                 follower.next = Math.min(follower.next, follower.matchIndex + 1);
                 follower.backOff();
                 sendAppend(leaderState, follower, step);
+            }
+        }
+    }
+
+    /// Sends an unconfirmed round to the followers that [#needsRound] has left out.
+    private void sendRoundToOthers(Leader leaderState, RaftStep step) {
+        if (leaderState.confirmedRound() < leaderState.round) {
+            for (Leader.Progress follower : leaderState.followers) {
+                if (follower.sentRound < leaderState.round && follower.maySend(step)) {
+                    sendAppend(leaderState, follower, step);
+                }
             }
         }
     }

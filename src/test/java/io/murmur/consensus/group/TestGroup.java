@@ -377,6 +377,8 @@ public final class TestGroup implements GroupStep {
                 to.replica.receiveEarlyReply(node, reply, to);
             }
         }
+        // A confirmation round may have waited for an acknowledgement.
+        to.raft.flush(to);
     }
 
     public static void settle(TestGroup... some) {

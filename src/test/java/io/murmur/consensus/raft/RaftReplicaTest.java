@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.InvariantViolation;
+import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.Collections;
@@ -411,11 +412,71 @@ class RaftReplicaTest {
     }
 
     @Test
+    void asksOneNearFollowerToConfirmAndTheOtherAtTheNextTick() {
+        long round = beginRoundOfIdleLeader();
+        assertEquals(List.of(b.node), recipientsOf(a));
+        assertTrue(a.raft.needsTicks(a));
+        a.pass(1);
+        a.deliver(c);
+        c.deliver(a);
+        assertEquals(round, a.raft.confirmedRound());
+    }
+
+    @Test
+    void sendsEachNearFollowerOneRoundAtATime() {
+        beginRoundOfIdleLeader();
+        a.raft.confirm();
+        a.raft.flush(a);
+        long third = a.raft.confirm();
+        a.raft.flush(a);
+        assertEquals(List.of(b.node, c.node), recipientsOf(a));
+
+        TestReplica.settle(a, c);
+        a.raft.flush(a);
+        TestReplica.settle(a, c);
+        assertEquals(third, a.raft.confirmedRound());
+    }
+
+    @Test
+    void sendsEveryRoundToAllFarFollowers() {
+        a.roundTripNanos = 1_000_000;
+        beginRoundOfIdleLeader();
+        a.raft.confirm();
+        a.raft.flush(a);
+        assertEquals(List.of(b.node, c.node, b.node, c.node), recipientsOf(a));
+    }
+
+    @Test
+    void sendsARoundToAllFollowersWhileOneLacksAnEntry() {
+        a.lead(b, c);
+        a.append("x");
+        TestReplica.settle(a, b);
+        a.sent.clear();
+        a.raft.confirm();
+        a.raft.flush(a);
+        assertEquals(List.of(b.node, c.node), recipientsOf(a));
+    }
+
+    private long beginRoundOfIdleLeader() {
+        a.lead(b, c);
+        a.pass(1_000);
+        TestReplica.settle(a, b, c);
+        long round = a.raft.confirm();
+        a.raft.flush(a);
+        return round;
+    }
+
+    private static List<NodeId> recipientsOf(TestReplica sender) {
+        return sender.sent.stream().map(TestReplica.Sent::to).toList();
+    }
+
+    @Test
     void deposedLeaderIsNotConfirmed() {
         a.lead(b, c);
         b.lead(c);
         long round = a.raft.confirm();
         a.raft.flush(a);
+        a.pass(1);
         a.deliver(c);
         c.deliver(a);
         assertFalse(a.raft.isLeader());

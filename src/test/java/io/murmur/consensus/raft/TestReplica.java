@@ -25,6 +25,7 @@ final class TestReplica implements RaftStep {
     final List<Sent> sent = new ArrayList<>();
     final TreeSet<NodeId> unreachable = new TreeSet<>();
     RaftReplica raft;
+    long roundTripNanos;
     private final List<NodeId> members;
     private final Safeguards safeguards;
     private final List<RaftRecord> synced = new ArrayList<>();
@@ -155,6 +156,11 @@ final class TestReplica implements RaftStep {
     @Override
     public boolean isReachable(NodeId other) {
         return !unreachable.contains(other);
+    }
+
+    @Override
+    public long roundTripNanos(NodeId other) {
+        return roundTripNanos;
     }
 
     @Override

@@ -137,7 +137,7 @@ public record RaftSeeds(
             Map.of(RaftWorkload.LINEARIZABLE, 2_000L, RaftWorkload.ORDERED_REPLIES, 100L, CommitCalls.ACROSS, 50L));
 
     static final RaftSeeds WITH_TRANSACTIONS = new RaftSeeds(
-            Seeds.of(13, 48),
+            Seeds.of(20, 48),
             seed -> ShardSimulation.runWithTransactions(seed, Safeguards.ALL),
             50,
             Map.ofEntries(

@@ -47,7 +47,7 @@ class RaftSimulationTest {
     void detectsPatchThatIsAppliedBehindASnapshot() {
         PinnedSeed.assertNeeds(
                 Safeguard.SKIP_PATCH_BEHIND_SNAPSHOT,
-                172,
+                392,
                 (seed, safeguards) ->
                         RaftSimulation.runWithPatches(seed, safeguards).violations());
     }
