@@ -140,6 +140,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         // An identity check is enough: the cluster state is replaced, never changed.
         if (cluster != targets.cluster()) {
             targets = new Targets(cluster, namespaces, settings.safeguards());
+            requests.endRests();
         }
         ownWrites.observe(cluster, now);
         if (now.nanos() != turn.beganNanos()) {
@@ -299,14 +300,14 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void tick(Now now) {
         // The requests for single keys come first. A parent that ends with one of them is then removed in the same
         // tick.
-        scanReads.sweep(scanRead -> tick(scanRead, now));
-        programKeys.sweep(request -> tick(request, now));
+        scanReads.sweep(now, scanRead -> tick(scanRead, now));
+        programKeys.sweep(now, request -> tick(request, now));
         List<RequestMachine> outdated = new ArrayList<>(0);
         List<RequestMachine> ended = new ArrayList<>(0);
         runs.flush(turn, now);
         long resendMillis = ackTimes.resendTimeoutMillis();
-        requests.sweep(entry -> {
-            RequestMachine request = entry instanceof RunKey key && runs.isOverdue(key, targets, resendMillis, now)
+        requests.sweep(now, entry -> {
+            RequestMachine request = entry instanceof RunKey key && runs.mustLeave(key, targets, resendMillis, now)
                     ? leaveRun(key, now)
                     : entry;
             if (request instanceof RunKey) {
@@ -329,12 +330,12 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             beginTraceStep(ticket);
             ticket.fail(Failure.OVERLOADED, out);
         });
-        cleanups.sweep(request -> tickInternal(request, now));
+        cleanups.sweep(now, request -> tickInternal(request, now));
         startCleanups(now);
         out.setTrace(null);
         continueConversions(now);
         out.setTrace(null);
-        gapNotices.sweep(notice -> notice.tick(now, out));
+        gapNotices.sweep(now, notice -> notice.tick(now, out));
     }
 
     /// Starts the cleanups that are due. They take the general route, because a cleanup must first read every

@@ -7,6 +7,7 @@ import io.murmur.machine.Invariant;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.DialogueTable;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,11 @@ final class RequestTable {
     private final long requester;
     private final @Nullable RequestMachine[] machines;
     private final int[] generations;
+    /// Whether [#sweep] skips a request until its time in [#restEndNanos].
+    private final boolean[] isResting;
+
+    private final long[] restEndNanos;
+
     /// A stack of the unused indexes.
     private final int[] free;
     private int freeCount;
@@ -53,6 +59,8 @@ final class RequestTable {
         this.requester = DialogueTable.prefixOf(requester);
         this.machines = new RequestMachine[capacity];
         this.generations = new int[capacity];
+        this.isResting = new boolean[capacity];
+        this.restEndNanos = new long[capacity];
         this.free = new int[capacity];
         // Push the indexes in descending order, so that the lowest is used first and sweeps stay short.
         for (int index = capacity - 1; index >= 0; index--) {
@@ -101,13 +109,30 @@ final class RequestTable {
 
     /// Gives the place of a request to another one with the same ticket.
     void replace(long correlation, RequestMachine machine) {
-        machines[(int) (correlation >>> INDEX_SHIFT) & (CAPACITY_MAX - 1)] = machine;
+        machines[indexOf(correlation)] = machine;
+        isResting[indexOf(correlation)] = false;
+    }
+
+    private static int indexOf(long correlation) {
+        return (int) (correlation >>> INDEX_SHIFT) & (CAPACITY_MAX - 1);
+    }
+
+    /// Lets sweeps skip a request until the given time, or until it is replaced. Under load, each visit of a request
+    /// costs several CPU cache misses.
+    void rest(long correlation, long untilNanos) {
+        isResting[indexOf(correlation)] = true;
+        restEndNanos[indexOf(correlation)] = untilNanos;
+    }
+
+    /// Makes the next sweep visit all requests.
+    void endRests() {
+        Arrays.fill(isResting, 0, usedEnd, false);
     }
 
     /// Returns the request to which a reply belongs, or null if that request has ended.
     @Nullable
     RequestMachine find(long correlation) {
-        int index = (int) (correlation >>> INDEX_SHIFT) & (CAPACITY_MAX - 1);
+        int index = indexOf(correlation);
         // Clear the phase bits. Comparing the rest also checks the table and the generation.
         long withoutPhase = correlation >>> INDEX_SHIFT << INDEX_SHIFT;
         return index < machines.length && correlation(index) == withoutPhase ? machines[index] : null;
@@ -145,7 +170,7 @@ final class RequestTable {
 
     /// Removes a request that is done, and frees its index.
     void remove(long correlation) {
-        free((int) (correlation >>> INDEX_SHIFT) & (CAPACITY_MAX - 1));
+        free(indexOf(correlation));
     }
 
     private void free(int index) {
@@ -153,16 +178,17 @@ final class RequestTable {
         heldBytes -= machine == null ? 0 : machine.heldBytes();
         forwardedCount -= forwardedCountOf(machine);
         machines[index] = null;
+        isResting[index] = false;
         generations[index]++;
         free[freeCount++] = index;
     }
 
-    /// Passes every request to `visitor`, in the order of their indexes. Removes each request that is done after the
-    /// visit.
-    void sweep(Consumer<RequestMachine> visitor) {
+    /// Passes every request that does not [rest][#rest] to `visitor`, in the order of their indexes. Removes each
+    /// request that is done after the visit.
+    void sweep(Now now, Consumer<RequestMachine> visitor) {
         for (int index = 0; index < usedEnd; index++) {
             RequestMachine machine = machines[index];
-            if (machine != null) {
+            if (machine != null && (!isResting[index] || now.hasReached(restEndNanos[index]))) {
                 visitor.accept(machine);
                 // The visitor may have replaced the request.
                 if (Objects.requireNonNullElse(machines[index], machine).isDone()) {

@@ -69,8 +69,10 @@ final class RunKey implements RequestMachine {
         return correlation;
     }
 
-    boolean hasWaited(long millis, Now now) {
-        return now.hasReached(since.nanosAfterMillis(millis)) || now.hasReached(deadlineNanos);
+    /// Returns the time at which the current step has taken `millis`, or the deadline if that is earlier.
+    long lateNanos(long millis) {
+        long nanos = since.nanosAfterMillis(millis);
+        return nanos - deadlineNanos < 0 ? nanos : deadlineNanos;
     }
 
     OperationTrace trace() {

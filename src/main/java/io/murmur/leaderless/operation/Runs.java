@@ -360,13 +360,19 @@ final class Runs {
     }
 
     /// Returns whether a key must leave its run, because it has waited too long or its replicas have changed.
+    /// Otherwise the key [rests][RequestTable#rest] until it could be late.
     ///
     /// @param resendMillis how long a write waits for a replica
-    boolean isOverdue(RunKey key, Targets targets, long resendMillis, Now now) {
+    boolean mustLeave(RunKey key, Targets targets, long resendMillis, Now now) {
         RunPlan plan = key.plan();
         long millis = plan.read() == null
                 ? Math.max(resendMillis, limits.resendMillis() + plan.allowanceMillis())
                 : limits.hedgeMillis() + plan.allowanceMillis();
-        return key.hasWaited(millis, now) || !plan.holdsIn(targets);
+        long lateNanos = key.lateNanos(millis);
+        if (now.hasReached(lateNanos) || !plan.holdsIn(targets)) {
+            return true;
+        }
+        requests.rest(key.correlation(), lateNanos);
+        return false;
     }
 }

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 /// The table of requests in flight.
 class RequestTableTest {
 
+    private static final Now NOW = new Now(0, 0);
+
     private static ForwardMachine machine() {
         var message = new PeerMessage.Forward(
                 1, new PeerMessage.Serial(7, 1), new ClientOperation.Get(OperationHarness.KEY, 0), 10);
@@ -100,7 +102,7 @@ class RequestTableTest {
             table.add(machines.getLast());
         }
         List<RequestMachine> shown = new ArrayList<>();
-        table.sweep(machine -> {
+        table.sweep(NOW, machine -> {
             shown.add(machine);
             if (machine == machines.get(1) || machine == machines.get(3)) {
                 end(machine);
@@ -110,11 +112,39 @@ class RequestTableTest {
         assertEquals(2, table.size());
         assertNull(table.find(correlations.get(1)));
         assertSame(machines.get(2), table.find(correlations.get(2)));
-        table.sweep(RequestTableTest::end);
+        table.sweep(NOW, RequestTableTest::end);
         assertEquals(0, table.size());
-        table.sweep(_ -> {
+        table.sweep(NOW, _ -> {
             throw new AssertionError("nothing is left");
         });
+    }
+
+    @Test
+    void sweepSkipsARequestOnlyWhileItRests() {
+        RequestTable table = new RequestTable(1, 1);
+        long correlation = table.nextCorrelation();
+        table.add(machine());
+        table.rest(correlation, 10);
+        assertFalse(isVisited(table, 9));
+        assertTrue(isVisited(table, 10));
+
+        table.endRests();
+        assertTrue(isVisited(table, 9));
+
+        table.rest(correlation, 10);
+        table.replace(correlation, machine());
+        assertTrue(isVisited(table, 9));
+
+        table.rest(correlation, 10);
+        table.remove(correlation);
+        table.add(machine());
+        assertTrue(isVisited(table, 9));
+    }
+
+    private static boolean isVisited(RequestTable table, long nanos) {
+        List<RequestMachine> visited = new ArrayList<>();
+        table.sweep(new Now(nanos, 0), visited::add);
+        return !visited.isEmpty();
     }
 
     @Test
