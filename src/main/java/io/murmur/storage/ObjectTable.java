@@ -119,6 +119,11 @@ public final class ObjectTable {
         return tables.cachedObject(Keys.object(partition, key));
     }
 
+    /// Returns true if memory alone proves that a key has no object.
+    public boolean isKnownAbsent(int partition, Key key) throws StorageFailure {
+        return tables.isKnownAbsent(Keys.object(partition, key));
+    }
+
     /// Makes the next reads of these objects faster, if they are in memory.
     public void prefetch(RowHashes rows) {
         tables.prefetch(rows);

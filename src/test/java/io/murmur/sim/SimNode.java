@@ -484,6 +484,12 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
             if (query instanceof ReplicaRequest.Read
                     && (!(reply instanceof ReplicaReply.Held) || random.nextInt(8) == 0)) {
                 reply = new ReplicaReply.Postponed(reply.correlation());
+            } else if (run instanceof RunRequest.CachedReads
+                    && reply instanceof ReplicaReply.Held(var correlation, var object)
+                    && !object.isKnown()
+                    && cluster.world().postponesMissingKeys()) {
+                // The state machine that takes over gets the object at once.
+                boolean _ = replies.add(from, new ReplicaReply.Postponed(correlation));
             }
             if (!replies.add(from, reply)) {
                 send(from, reply, Outputs.NO_DEADLINE);

@@ -346,6 +346,7 @@ public final class Simulation {
 
     /// Makes this run report the seed that its test has chosen.
     private void markDrawnFrom(long testSeed, String label) {
+        world.markDrawnFrom(testSeed);
         seed = testSeed;
         variant = label;
     }

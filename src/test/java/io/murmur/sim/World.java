@@ -20,12 +20,18 @@ public final class World {
     /// The first seed with which clients have wrong clocks and retry late.
     public static final long RETRY_SEEDS = 2 * RUN_SEEDS;
 
+    // The range of seeds in which missing keys leave their runs, as if RocksDB's filters were not in memory. The pinned
+    // seeds in this range depend on that.
+    private static final long UNFILTERED_SEEDS = 1_002_000_000;
+    private static final long UNFILTERED_SEEDS_END = 1_021_000_000;
+
     /// With one in this number of seeds, a member cannot show its operation ids, as in version 0.7.
     private static final int SEEDS_PER_UPGRADE = 17;
 
     private boolean copiesOperations;
     private final boolean retriesLate;
     private final boolean usesRuns;
+    private boolean postponesMissingKeys;
     private final EventQueue queue = new EventQueue();
     private final SplittableRandom random;
     private long now;
@@ -37,6 +43,7 @@ public final class World {
     public World(long seed) {
         this.random = new SplittableRandom(seed);
         this.usesRuns = seed >= RUN_SEEDS;
+        this.postponesMissingKeys = isUnfiltered(seed);
         this.retriesLate = seed >= RETRY_SEEDS;
         this.copiesOperations = Math.floorMod(seed, SEEDS_PER_UPGRADE) != SEEDS_PER_UPGRADE - 1;
     }
@@ -67,6 +74,20 @@ public final class World {
     /// See [#RETRY_SEEDS].
     public boolean retriesLate() {
         return retriesLate;
+    }
+
+    private static boolean isUnfiltered(long seed) {
+        return seed >= UNFILTERED_SEEDS && seed < UNFILTERED_SEEDS_END;
+    }
+
+    /// Records the seed that a test has named, from which the seed of this world was drawn.
+    void markDrawnFrom(long seed) {
+        postponesMissingKeys = isUnfiltered(seed);
+    }
+
+    /// See [#UNFILTERED_SEEDS].
+    boolean postponesMissingKeys() {
+        return postponesMissingKeys;
     }
 
     public boolean usesRuns() {

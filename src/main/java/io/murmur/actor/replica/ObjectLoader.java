@@ -98,6 +98,15 @@ final class ObjectLoader {
         }
     }
 
+    /// Returns true if memory alone proves that a key has no object.
+    boolean isKnownAbsent(int partition, Key key) {
+        try {
+            return table.isKnownAbsent(partition, key);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
     /// Returns the damage in the rows of `key`, or null if the rows are consistent.
     ///
     /// @throws IOException if the dot index cannot be read

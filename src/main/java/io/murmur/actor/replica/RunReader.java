@@ -6,6 +6,7 @@ import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ final class RunReader {
         this.mayServe = mayServe;
     }
 
-    /// Returns the replies that travel together, which are those for objects in memory.
+    /// Returns the replies that travel together, which are those that need no read from disk.
     ///
     /// @param serveAlone gets each read that needs a reply of its own
     List<ReplicaReply> read(ReaderActor.Command.Run command, Now now, Consumer<ReplicaRequest.Query> serveAlone) {
@@ -59,15 +60,24 @@ final class RunReader {
         if (query instanceof ReplicaRequest.ReadElement element) {
             return elements.read(element, now);
         } else if (query instanceof ReplicaRequest.Compare(_, var key, _, var digest)) {
-            byte[] row = objects.cachedRow(routing.partition(), key);
-            return row != null && ObjectDigest.contentOf(row) == digest
-                    ? new ReplicaReply.Stored(routing.correlation())
-                    : null;
+            return hasDigest(routing.partition(), key, digest) ? new ReplicaReply.Stored(routing.correlation()) : null;
         }
-        StoredObject object =
-                query instanceof ReplicaRequest.Read read ? objects.loadCached(routing.partition(), read.key()) : null;
+        StoredObject object = query instanceof ReplicaRequest.Read read ? load(routing.partition(), read.key()) : null;
         return object == null || object.encodedBytes() > RunRequest.OBJECT_BYTES_MAX
                 ? null
                 : new ReplicaReply.Held(routing.correlation(), object);
+    }
+
+    private boolean hasDigest(int partition, Key key, long digest) {
+        if (digest == ObjectDigest.ABSENT.content()) {
+            return objects.isKnownAbsent(partition, key);
+        }
+        byte[] row = objects.cachedRow(partition, key);
+        return row != null && ObjectDigest.contentOf(row) == digest;
+    }
+
+    private @Nullable StoredObject load(int partition, Key key) {
+        StoredObject cached = objects.loadCached(partition, key);
+        return cached == null && objects.isKnownAbsent(partition, key) ? StoredObject.ABSENT : cached;
     }
 }

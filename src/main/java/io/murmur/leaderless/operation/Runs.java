@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | step | writes | reads |
 /// |---|---|---|
-/// | 1. the local replica | creates the events, and makes them durable | returns the objects that it has in memory |
+/// | 1. the local replica | creates the events, and makes them durable | returns the objects that need no disk read |
 /// | 2. the other replicas | merge the objects | compare their digests |
 ///
 /// A key is done when a quorum has confirmed exactly the local object. That is the only case that this class decides.
@@ -291,7 +291,7 @@ final class Runs {
         }
         StoredObject object = objectOf(reply);
         return object != null
-                && object.isKnown()
+                && (object.isKnown() || key.element() == null)
                 && !object.hasRows()
                 && object.encodedBytes() <= RunRequest.OBJECT_BYTES_MAX;
     }

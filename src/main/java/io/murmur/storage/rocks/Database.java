@@ -258,6 +258,16 @@ public final class Database implements BatchWriter, AutoCloseable {
         }
     }
 
+    /// Returns true if the filters and blocks in memory prove that a row does not exist. Never waits for the disk.
+    public boolean isKnownAbsent(Family family, byte[] key) throws StorageFailure {
+        Lock readLock = lockIfOpen();
+        try {
+            return !rocks.keyMayExist(handle(family), cachedRead, key, null);
+        } finally {
+            readLock.unlock();
+        }
+    }
+
     /// Returns an iterator over a snapshot of a family. The caller must close it.
     public Rows rows(Family family) throws StorageFailure {
         Lock readLock = lockIfOpen();

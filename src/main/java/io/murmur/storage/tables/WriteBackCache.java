@@ -305,6 +305,26 @@ public final class WriteBackCache implements AutoCloseable {
         }
     }
 
+    /// Returns true if memory alone proves that a key has neither an object nor an index row. Like [#cachedObject], it
+    /// does not wait.
+    public boolean isKnownAbsent(byte[] key) throws StorageFailure {
+        ReentrantLock lock = lockOf(key);
+        if (!lock.tryLock()) {
+            return false;
+        }
+        try {
+            int hash = Entry.hashOf(ByteSlice.ofOwned(key));
+            if (find(Family.OBJECTS, key, hash, false, 0) != null) {
+                return false;
+            }
+        } finally {
+            lock.unlock();
+        }
+        // A checkpoint moves rows from the generations to RocksDB, so this order misses none. An index row without its
+        // object shows damage, which the ordinary read reports.
+        return database.isKnownAbsent(Family.OBJECTS, key) && database.isKnownAbsent(Family.INDEX, key);
+    }
+
     /// Removes an object from the cache, so that its next read can notice damage.
     public void evictObject(byte[] key) throws StorageFailure {
         lockOf(key).lock();

@@ -25,6 +25,8 @@ import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.replica.message.RunRequest;
+import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -266,6 +268,32 @@ final class ReaderActorTest {
             kit.stop(reader);
             return reply;
         }
+    }
+
+    @Test
+    void answersReadsAndComparisonsOfAMissingKeyWithinTheirRun() throws Exception {
+        try (DataDirectory dataDirectory = new DataDirectories().opened(folder)) {
+            store(dataDirectory, 1, 100);
+            Key missing = Key.of("missing");
+            long absent = ObjectDigest.ABSENT.content();
+            var reads = new RunRequest.CachedReads(
+                    List.of(new ReplicaRequest.Read(new Routing(1, 0, 1), missing, Integer.MAX_VALUE)));
+            var comparisons = new RunRequest.Comparisons(List.of(
+                    new ReplicaRequest.Compare(new Routing(1, 0, 1), missing, 1_000, absent),
+                    new ReplicaRequest.Compare(new Routing(2, 0, 1), KEY, 1_000, absent)));
+
+            assertEquals(List.of(HELD), repliesWithin(reads, dataDirectory));
+            assertEquals(List.of(new ReplicaReply.Stored(1)), repliesWithin(comparisons, dataDirectory));
+        }
+    }
+
+    private static List<ReplicaReply> repliesWithin(RunRequest.Queries run, DataDirectory dataDirectory) {
+        NodeId self = dataDirectory.identity().node();
+        var supplies = supplies(dataDirectory, NodeClock.SYSTEM, ways(self, NodeClock.SYSTEM, (_, _, _) -> true));
+        var objects = new ObjectLoader(dataDirectory.objects(), supplies.statistics(), _ -> {});
+        var reader =
+                new RunReader(objects, new ElementReader(supplies, objects, false), supplies.statistics(), _ -> true);
+        return reader.read(new ReaderActor.Command.Run(self, run, Deadline.NEVER, 0), new Now(0, 0), _ -> {});
     }
 
     @ParameterizedTest

@@ -185,6 +185,12 @@ class TwoRoutesTest {
         return cluster.shown();
     }
 
+    @Test
+    void anIncrementOfANewKeyStaysInRunsUnlessAQuorumKnowsTheKey() {
+        assertEquals("5", replyIfOvertaken(new ThreeNodes("k", false, Safeguards.ALL).withRuns(), "a INCRBY k 5", ""));
+        assertEquals("25", nodes.withRuns().run("cut a;b INCRBY k 20;join;a INCRBY k 5"));
+    }
+
     /// Returns the reply to a command if a history happens between the run of its read and the run of its write.
     private static String replyIfOvertaken(ThreeNodes cluster, String command, String history) {
         int ticket = cluster.submit(command);

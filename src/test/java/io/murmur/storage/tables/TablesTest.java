@@ -88,6 +88,23 @@ final class TablesTest {
         }
     }
 
+    /// A key that has only an index row is damaged, and an ordinary read must report that.
+    @Test
+    void knowsOnlyKeysWithoutAnyRowToBeAbsent() throws IOException {
+        try (OpenTables tables = open(Safeguards.ALL)) {
+            put(tables, key(1, 1), 100);
+            tables.write(operations -> operations.put(Family.INDEX, key(1, 2), new byte[1]));
+            assertFalse(tables.cache().isKnownAbsent(key(1, 1)));
+            tables.tables().checkpoint();
+            // Nothing is cached after the restart.
+            tables.crash();
+
+            assertFalse(tables.cache().isKnownAbsent(key(1, 1)));
+            assertFalse(tables.cache().isKnownAbsent(key(1, 2)));
+            assertTrue(tables.cache().isKnownAbsent(key(1, 3)));
+        }
+    }
+
     private static void changeRandomRows(
             WriteOperations operations, Map<Family, NavigableMap<byte[], byte[]>> model, Random random) {
         // The largest values take several records, and make the checkpoint write a file.

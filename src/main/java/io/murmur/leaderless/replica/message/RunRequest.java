@@ -134,7 +134,7 @@ public sealed interface RunRequest extends Message {
     }
 
     /// The first step of reads. Only a coordinator on the same node sends it. The reply to a [ReplicaRequest.Read] of
-    /// an object that is large or not in memory is [ReplicaReply.Postponed].
+    /// an object that is large or needs a read from disk is [ReplicaReply.Postponed].
     record CachedReads(List<ReplicaRequest.Query> queries) implements Queries {}
 
     /// The second step of reads: [ReplicaRequest.Compare] and [ReplicaRequest.ReadElement].
