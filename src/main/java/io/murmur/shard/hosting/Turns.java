@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 ///    the followers, and every small command would wait for all of it. The commands of step 1 must be committed too,
 ///    because their acknowledgement arrives one sync later.
 /// 4. The slow pipeline that has waited longest gets a turn, at the start of a batch.
+///
+/// Rejected: alternating after every command, which would split the replies to each pipeline into many writes to its
+/// socket.
 final class Turns {
     static final long TURN_NANOS = 2_000_000;
 

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// shard's thread.
 ///
 /// Without relaying, a node that reaches a majority but not the leader could never serve its clients, because the
-/// other replicas see no reason for an election.
+/// other replicas see no reason for an election. Rejected: electing the third node, because there may be no node that
+/// reaches all others.
 ///
 /// This class probes an unreachable node through each reachable neighbour in turn. The node counts as reachable only
 /// while it replies to the probes. A leader that has crashed is therefore replaced as quickly as without relaying.
