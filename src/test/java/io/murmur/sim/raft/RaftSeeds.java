@@ -58,7 +58,7 @@ public record RaftSeeds(
                     Map.entry(PatchWorkload.INTERRUPTED, 12L)));
 
     static final RaftSeeds WITH_WRONG_ROWS = new RaftSeeds(
-            Seeds.of(3, 20),
+            Seeds.of(7, 20),
             seed -> ShardSimulation.runWithWrongRows(seed, Safeguards.ALL),
             4,
             Map.ofEntries(
