@@ -35,6 +35,9 @@ final class Checkpointer {
     /// A shard is quiet if it has logged less than its limit for replay, divided by this number, since the last tick.
     private static final int QUIET_DIVISOR = 64;
 
+    /// A shard that logs more than this in one tick is never quiet.
+    private static final long QUIET_BYTES_MAX = 384 << 10;
+
     /// A shard that is not quiet begins a checkpoint after this number of ticks.
     private static final int BUSY_TICKS_MAX = 10;
 
@@ -111,7 +114,7 @@ final class Checkpointer {
 
     /// Counts a tick of the timer, and returns whether a checkpoint is due. A busy shard waits for more changes.
     boolean tick() {
-        boolean isQuiet = bytesSinceTick < replayedBytesMax / QUIET_DIVISOR;
+        boolean isQuiet = bytesSinceTick < Math.min(QUIET_BYTES_MAX, replayedBytesMax / QUIET_DIVISOR);
         bytesSinceTick = 0;
         tickCount++;
         return isQuiet || tickCount >= BUSY_TICKS_MAX || isShortOfSpace();
