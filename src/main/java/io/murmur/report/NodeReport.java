@@ -55,7 +55,6 @@ import io.murmur.transport.wire.DropReason;
 import io.murmur.watch.CertificateWatch;
 import io.murmur.watch.NodeLifecycle;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -232,7 +231,7 @@ public final class NodeReport implements NodeView {
                 () -> clock().leadSeconds()));
         metrics.bindFrames(frameStatistics, this::expiredRequestCount);
         metrics.bindStorage(dataDirectory.counters());
-        metrics.bindDisk(this::damagedRowCount, this::freeBytes, settings.storage()::reserveBytes);
+        metrics.bindDisk(this::damagedRowCount, dataDirectory::freeBytes, settings.storage()::reserveBytes);
         metrics.bindLoneFounders(() -> loneFounders.get().size());
         metrics.bindSetAside(() ->
                 setAside().stream().mapToLong(NodeStatus.SetAsideData::bytes).sum());
@@ -561,16 +560,8 @@ public final class NodeReport implements NodeView {
 
     @Override
     public NodeStatus.Disk disk() {
-        return new NodeStatus.Disk(freeBytes(), settings.storage().reserveBytes(), dataDirectory.hasSpace());
-    }
-
-    /// Returns the free space on the disk of the data directory, or -1 if it cannot be determined.
-    private long freeBytes() {
-        try {
-            return Files.getFileStore(dataDirectory.path()).getUsableSpace();
-        } catch (IOException unreadable) {
-            return -1;
-        }
+        return new NodeStatus.Disk(
+                dataDirectory.freeBytes(), settings.storage().reserveBytes(), dataDirectory.hasSpace());
     }
 
     @Override

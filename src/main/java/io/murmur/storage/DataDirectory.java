@@ -296,6 +296,11 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return diskSpace.freeSpace();
     }
 
+    /// Returns the free bytes on the disk, or -1 if they cannot be determined.
+    public long freeBytes() {
+        return diskSpace.usableBytes();
+    }
+
     /// Returns whether `bytes` can be written without using the last quarter of the reserve.
     public boolean hasSpaceFor(long bytes) {
         return diskSpace.hasSpaceFor(bytes);

@@ -64,7 +64,7 @@ final class DiskSpace implements AutoCloseable {
     }
 
     /// Returns the free bytes, or -1 if the file system cannot be queried. The disk then counts as full.
-    private long usableBytes() {
+    long usableBytes() {
         try {
             return fileStore.getUsableSpace();
         } catch (IOException unreadable) {
