@@ -44,6 +44,10 @@ public final class OperationWindow {
 
     private long end = 1;
 
+    /// The greatest sequence number that was added. Most new ids are greater, because it begins with their time.
+    /// Such an id needs no search in the arrays, which are rarely in the processor's cache.
+    private long newestSequence;
+
     /// The origins with evicted ids, sorted. The parallel array [#evictedSequences] holds the greatest evicted
     /// sequence number of each.
     private long[] origins = {};
@@ -61,7 +65,8 @@ public final class OperationWindow {
     }
 
     public boolean contains(OperationId operation) {
-        long position = first == end ? 0 : chainHeads[hashOf(operation)];
+        boolean isNew = first == end || Long.compareUnsigned(operation.sequence(), newestSequence) > 0;
+        long position = isNew ? 0 : chainHeads[hashOf(operation)];
         while (position >= first) {
             int index = ringIndexOf(position);
             if (ring[index] == operation.origin() && ring[index + 1] == operation.sequence()) {
@@ -144,6 +149,7 @@ public final class OperationWindow {
             recordEvicted(ring[index], ring[index + 1]);
             first++;
         }
+        newestSequence = maxUnsigned(newestSequence, operation.sequence());
         int hash = hashOf(operation);
         ring[index] = operation.origin();
         ring[index + 1] = operation.sequence();
