@@ -66,6 +66,7 @@ import io.murmur.storage.OriginFile;
 import io.murmur.storage.StateFile;
 import io.murmur.transport.link.FrameLinks;
 import io.murmur.transport.link.LinkThread;
+import io.murmur.transport.link.SocketDriver;
 import io.murmur.transport.tls.node.NodeTls;
 import io.murmur.transport.wire.Frame;
 import io.murmur.transport.wire.LargeMessages;
@@ -297,7 +298,8 @@ final class NodeActors {
                 new FrameLinks.Rules(
                         () -> LINKS_PER_NODE * (addresses.current().addresses().size() + 1),
                         settings.frames().frameBytesMax(),
-                        tls),
+                        tls,
+                        SocketDriver.choose(place.allowsIoUring())),
                 () -> intakeFactory.get()::receive);
         boolean isProxied = place.behindProxy().links() != 0;
         // Nodes behind proxies may share a host, so the other nodes cannot be assumed to use the same port as this

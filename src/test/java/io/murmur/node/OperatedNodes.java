@@ -151,7 +151,7 @@ public final class OperatedNodes implements AutoCloseable {
                 quickStop
                         + """
                         murmur {
-                          node { name = n%d, host = "127.0.0.1", data = "%s" }
+                          node { name = n%d, host = "127.0.0.1", data = "%s", io-uring = %s }
                           ports { redis = 0, single = 0, http = 0, internal = %d }
                           cluster { nodes = [%s], replicas = %d, partitions = 4, join-token = hello }
                         }
@@ -161,6 +161,8 @@ public final class OperatedNodes implements AutoCloseable {
                         """.formatted(
                                         node,
                                         data(node),
+                                        // Most containers forbid io_uring, so both drivers must be tested.
+                                        node % 2 == 0 ? "off" : "on",
                                         port(node),
                                         entries,
                                         named,

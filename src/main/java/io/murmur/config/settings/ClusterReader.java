@@ -139,6 +139,7 @@ final class ClusterReader {
         NodePlace.BehindProxy proxyPorts = readProxyPorts(links);
         DataLocation data = DataLocation.read(node, baseDirectory);
         boolean isBindSet = node.isSet("bind");
+        boolean allowsIoUring = node.choice("io-uring", NamespaceReader.SWITCHES);
         NodeAddress ownAddress = ownAddress(internal);
         // This node has no address, and that problem is already recorded. Return a placeholder, so that reading
         // continues.
@@ -153,7 +154,8 @@ final class ClusterReader {
                     http,
                     links,
                     proxyPorts,
-                    data);
+                    data,
+                    allowsIoUring);
         }
         if (ownAddress.port() != internal) {
             ports.reject(
@@ -167,7 +169,8 @@ final class ClusterReader {
                     "host",
                     host + ", the host that murmur.cluster.nodes has for " + ownAddress.name() + ", or left out");
         }
-        return new NodePlace(ownAddress, bind, isBindSet, redis, single, sentinel, http, links, proxyPorts, data);
+        return new NodePlace(
+                ownAddress, bind, isBindSet, redis, single, sentinel, http, links, proxyPorts, data, allowsIoUring);
     }
 
     private NodePlace.BehindProxy readProxyPorts(int links) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 /// @param linkPort the port for links from other nodes, or 0 for any free port
 /// @param behindProxy the ports on which the node listens if a proxy has the ports that other nodes connect to
 /// @param dataLocation the location of the data directory
+/// @param allowsIoUring whether the sockets of these ports use io_uring where it is available
 public record NodePlace(
         NodeAddress address,
         String bindHost,
@@ -25,7 +26,8 @@ public record NodePlace(
         int httpPort,
         int linkPort,
         BehindProxy behindProxy,
-        DataLocation dataLocation) {
+        DataLocation dataLocation,
+        boolean allowsIoUring) {
 
     /// The ports to which a proxy forwards the connections of other nodes. Each port is 0 if there is no proxy.
     public record BehindProxy(int internal, int links) {}

@@ -39,6 +39,7 @@ import io.murmur.server.redis.trace.SlowLog;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
 import io.murmur.transport.link.LinkThread;
+import io.murmur.transport.link.SocketDriver;
 import io.murmur.transport.tls.ServerTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -46,12 +47,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioChannelOption;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -60,7 +56,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,6 +84,7 @@ public final class RedisServer {
     private final ConnectionDependencies dependencies;
     private final EventLoopGroup eventLoops;
     private final boolean ownsEventLoops;
+    private final SocketDriver driver;
     private final ConnectionGate gate;
     private final ShownClusterCache clusterCache;
     private final Sentinel sentinel;
@@ -144,6 +140,9 @@ public final class RedisServer {
 
     private RedisServer(RedisServerSettings settings, Services services, RandomGenerator random) throws IOException {
         this.settings = settings;
+        RaftServices raft = services.raft();
+        // Connections move between event loops, so all of them need the same driver.
+        this.driver = raft == null ? SocketDriver.choose(true) : raft.thread().driver();
         InstantSource wallClock = InstantSource.system();
         ClusterView cluster = services.cluster();
         SlowLog slowLog =
@@ -172,7 +171,7 @@ public final class RedisServer {
                 new KeyEvents(services.broker()),
                 services.tracking(),
                 services.monitors(),
-                newEventLoops("redis-subscribers", settings.pubsub().threads()),
+                driver.newLoops("redis-subscribers", settings.pubsub().threads()),
                 wallClock);
         this.sentinel =
                 new Sentinel(settings.sentinel(), services.topology(), services.broker(), dependencies.sessions());
@@ -183,11 +182,10 @@ public final class RedisServer {
         ServerTls tls = services.tls();
         ClientEncryption encryption =
                 tls == null ? null : new ClientEncryption(tls, services.users().audit());
-        RaftServices raft = services.raft();
         // A single-threaded server borrows the shard's thread (see `RaftServices`).
         this.ownsEventLoops = raft == null || settings.threads() > 1;
         this.eventLoops = raft == null || ownsEventLoops
-                ? newEventLoops("redis-door", settings.threads())
+                ? driver.newLoops("redis-door", settings.threads())
                 : raft.thread().eventLoopGroup();
         this.gate = new ConnectionGate(settings.connectionsMax(), dependencies, encryption, eventLoops.next());
         try {
@@ -203,11 +201,6 @@ public final class RedisServer {
         }
     }
 
-    /// Creates a group of event loops. Each thread starts only when it gets its first connection.
-    private static EventLoopGroup newEventLoops(String name, int threads) {
-        return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name), NioIoHandler.newFactory());
-    }
-
     /// Creates the server and binds its ports. Clients can connect at once, but are served only after [#open].
     ///
     /// @param random generates the prefix of this run's operation ids. The prefix must differ at every start
@@ -219,18 +212,16 @@ public final class RedisServer {
 
     private Channel listen(int port, String settingName, CommandRegistry registry) throws IOException {
         RedisServerSettings.Pipeline pipeline = settings.pipeline();
-        ChannelFuture bindFuture = new ServerBootstrap()
+        var bootstrap = new ServerBootstrap();
+        driver.keepAlive(bootstrap, KEEPALIVE_IDLE_SECONDS, KEEPALIVE_INTERVAL_SECONDS, KEEPALIVE_PROBES);
+        ChannelFuture bindFuture = bootstrap
                 .group(eventLoops)
-                .channel(NioServerSocketChannel.class)
+                .channel(driver.listenerType())
                 .option(ChannelOption.SO_BACKLOG, settings.backlog())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 // No connection is accepted until `open` turns this on. Until then, clients wait in the backlog.
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), KEEPALIVE_IDLE_SECONDS)
-                .childOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), KEEPALIVE_INTERVAL_SECONDS)
-                .childOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), KEEPALIVE_PROBES)
                 // If a client closes its side of the connection, the commands that it has already sent must still be
                 // read and executed.
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)

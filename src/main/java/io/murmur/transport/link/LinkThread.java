@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 /// run on it, which avoids handing frames from thread to thread.
 ///
 /// @param eventLoopGroup an event loop group with only this thread
-public record LinkThread(EventLoopGroup eventLoopGroup) {
+public record LinkThread(EventLoopGroup eventLoopGroup, SocketDriver driver) {
 
     public ScheduledExecutorService executor() {
         return eventLoopGroup.next();

@@ -45,7 +45,8 @@ final class NodeSettingsTest {
                         new NodePlace.BehindProxy(0, 0),
                         new DataLocation(
                                 Path.of("data/b").toAbsolutePath(),
-                                Path.of("data/b").toAbsolutePath())),
+                                Path.of("data/b").toAbsolutePath()),
+                        true),
                 settings.place());
         assertEquals(List.of("a", "b", "c"), settings.cluster().terms().nodes());
         assertEquals(3, settings.cluster().terms().replicas());

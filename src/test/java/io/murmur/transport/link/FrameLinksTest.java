@@ -22,10 +22,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Frames between two nodes over real sockets.
+/// Frames between two nodes over real sockets, with each driver that this machine has.
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
 final class FrameLinksTest {
 
     private static final String HOST = "127.0.0.1";
@@ -36,10 +40,17 @@ final class FrameLinksTest {
     private FrameLinks here;
     private FrameLinks there;
 
+    @Parameter
+    private boolean allowsIoUring;
+
+    private FrameLinks.Rules rules(int connectionsMax) {
+        return new FrameLinks.Rules(() -> connectionsMax, FRAME_BYTES_MAX, null, SocketDriver.choose(allowsIoUring));
+    }
+
     @BeforeEach
     void listen() throws IOException {
-        here = FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> taken::add);
-        there = FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> taken::add);
+        here = FrameLinks.listen(HOST, 0, rules(8), () -> taken::add);
+        there = FrameLinks.listen(HOST, 0, rules(8), () -> taken::add);
     }
 
     @AfterEach
@@ -108,7 +119,7 @@ final class FrameLinksTest {
         connect();
         there.close();
         await("the link closes", () -> !here.send("there", frame(1)));
-        there = FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> taken::add);
+        there = FrameLinks.listen(HOST, 0, rules(8), () -> taken::add);
         taken.clear();
         connect();
         assertTrue(here.send("there", frame(2)));
@@ -119,8 +130,7 @@ final class FrameLinksTest {
     @Test
     void connectsToANewProcessWhileTheOldLinkSeemsOpen() throws Exception {
         connect();
-        try (FrameLinks next = FrameLinks.listen(
-                HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> frame -> taken.add(frame(7)))) {
+        try (FrameLinks next = FrameLinks.listen(HOST, 0, rules(8), () -> frame -> taken.add(frame(7)))) {
             await("a frame arrives", () -> {
                 here.ensureConnected("there", 2, new FrameLinks.Place(HOST, next.port(), null), () -> {});
                 here.send("there", frame(1));
@@ -150,7 +160,7 @@ final class FrameLinksTest {
     /// Another node may have that address in the meantime, and would otherwise receive the frames forever.
     @Test
     void dropsAddressThatHostNameDoesNotResolveTo() throws Exception {
-        FrameLinks.Rules rules = new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null);
+        FrameLinks.Rules rules = rules(8);
         try (FrameLinks doubting = FrameLinks.listen(HOST, 0, rules, () -> taken::add, 500)) {
             await("the link opens", () -> {
                 doubting.ensureConnected("there", 1, new FrameLinks.Place("127.0.0.99", there.port(), HOST), () -> {});
@@ -186,8 +196,7 @@ final class FrameLinksTest {
 
     @Test
     void closesConnectionsBeyondTheirLimit() throws Exception {
-        try (FrameLinks narrow = FrameLinks.listen(
-                        HOST, 0, new FrameLinks.Rules(() -> 1, FRAME_BYTES_MAX, null), () -> taken::add);
+        try (FrameLinks narrow = FrameLinks.listen(HOST, 0, rules(1), () -> taken::add);
                 Socket first = new Socket(InetAddress.getLoopbackAddress(), narrow.port());
                 Socket second = new Socket(InetAddress.getLoopbackAddress(), narrow.port())) {
             assertTrue(first.isConnected());
@@ -198,8 +207,7 @@ final class FrameLinksTest {
     @Test
     void closesConnectionsThatAreBeingAccepted() throws Exception {
         for (int i = 0; i < 50; i++) {
-            FrameLinks ending =
-                    FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> taken::add);
+            FrameLinks ending = FrameLinks.listen(HOST, 0, rules(8), () -> taken::add);
             try (Socket fresh = new Socket(InetAddress.getLoopbackAddress(), ending.port())) {
                 ending.close();
                 fresh.setSoTimeout((int) TimeUnit.SECONDS.toMillis(SECONDS_MAX));
@@ -233,8 +241,7 @@ final class FrameLinksTest {
             busy.release();
             free.acquireUninterruptibly();
         };
-        try (FrameLinks slow =
-                FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> intake)) {
+        try (FrameLinks slow = FrameLinks.listen(HOST, 0, rules(8), () -> intake)) {
             slow.ensureConnected("there", 1, new FrameLinks.Place(HOST, there.port(), null), () -> {});
             await("the link opens", () -> slow.send("there", frame(0)));
             there.ensureConnected("slow", 1, new FrameLinks.Place(HOST, slow.port(), null), () -> {});
@@ -276,9 +283,7 @@ final class FrameLinksTest {
     @Test
     void namesTheSettingOfAPortInUse() {
         IOException refused = assertThrows(
-                IOException.class,
-                () -> FrameLinks.listen(
-                        HOST, there.port(), new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> taken::add));
+                IOException.class, () -> FrameLinks.listen(HOST, there.port(), rules(8), () -> taken::add));
         assertTrue(String.valueOf(refused.getMessage()).contains("murmur.ports.links"));
     }
 }

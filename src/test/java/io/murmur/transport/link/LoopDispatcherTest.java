@@ -23,7 +23,7 @@ final class LoopDispatcherTest {
 
     private final ActorTestKit kit = ActorTestKit.create();
     private final DefaultEventLoop loop = new DefaultEventLoop();
-    private final LoopDispatcher dispatcher = new LoopDispatcher(kit.system(), new LinkThread(loop));
+    private final LoopDispatcher dispatcher = new LoopDispatcher(kit.system(), new LinkThread(loop, SocketDriver.NIO));
 
     @AfterEach
     void shutDown() {

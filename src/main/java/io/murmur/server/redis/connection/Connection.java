@@ -27,10 +27,12 @@ import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +111,10 @@ final class Connection implements Subscriber.Outlet {
     private boolean hasHadOperations;
     private boolean isAdvancing;
     private boolean isAutoReadOn = true;
+
+    /// Whether the connection is on its way to another event loop. A read that starts meanwhile would keep it on the
+    /// old one.
+    private boolean isMoving;
     /// The memory of all pending commands, including their outcomes and replies.
     private long heldBytes;
     /// The expected memory of the next outcome: the largest recent outcome, decaying slowly.
@@ -647,7 +653,7 @@ final class Connection implements Subscriber.Outlet {
             Transaction transaction = session.transaction();
             long queuedBytes = transaction == null ? 0 : transaction.bytes();
             long inputBytes = input.heldBytes();
-            long unsentBytes = writer.unsentBytes();
+            long unsentBytes = writer.backlogBytes();
             session.buffers().setRequestBytes(inputBytes, heldBytes, queuedBytes);
             session.buffers().setOutput(unsentBytes + pushes.waitingBytes(), pushes.waiting());
             budgetShare.setHeldBytes(heldBytes + inputBytes + unsentBytes + queuedBytes);
@@ -686,12 +692,19 @@ final class Connection implements Subscriber.Outlet {
         }
     }
 
+    /// Moves the connection to another event loop. The caller must continue with [#advance] afterwards.
+    CompletionStage<?> moveTo(EventLoop target) {
+        isMoving = true;
+        updateAutoRead();
+        return loop.moveTo(target).thenRun(() -> isMoving = false);
+    }
+
     /// Pauses or resumes reading from the socket.
     private void updateAutoRead() {
         // A blocked command must notice when the client disconnects. The end of the stream comes after any commands
         // that wait, so the connection has to keep reading to see it.
         boolean readsAhead = session.hasDisconnectHook() && input.heldBytes() < limits.memoryBytesSoft();
-        boolean shouldRead = !clientHasClosed && (readsAhead || (mayReadRequests() && input.isEmpty()));
+        boolean shouldRead = !clientHasClosed && !isMoving && (readsAhead || (mayReadRequests() && input.isEmpty()));
         if (shouldRead != isAutoReadOn && phase != Phase.CLOSED) {
             isAutoReadOn = shouldRead;
             context.channel().config().setAutoRead(shouldRead);

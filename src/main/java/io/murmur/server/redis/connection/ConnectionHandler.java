@@ -195,7 +195,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     public CompletionStage<?> moveToSubscribers() {
         Channel channel = Objects.requireNonNull(context).channel();
         channel.config().setOption(ChannelOption.SO_SNDBUF, SUBSCRIBER_SEND_BYTES);
-        return new ConnectionLoop(channel).moveTo(dependencies.subscriberLoops().next());
+        return Objects.requireNonNull(connection)
+                .moveTo(dependencies.subscriberLoops().next());
     }
 
     @Override

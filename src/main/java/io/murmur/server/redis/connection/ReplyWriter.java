@@ -19,6 +19,7 @@ final class ReplyWriter {
     private static final int INITIAL_BUFFER_BYTES_MIN = 512;
     private static final int INITIAL_BUFFER_BYTES_MAX = 8 * 1024;
     private static final int BATCH_BYTES = 64 * 1024;
+    private static final int UNTRACKED_BYTES_MAX = 8 * 1024;
 
     private final ChannelHandlerContext context;
     private final ConnectionLoop loop;
@@ -48,6 +49,13 @@ final class ReplyWriter {
     long unsentBytes() {
         ChannelOutboundBuffer waiting = context.channel().unsafe().outboundBuffer();
         return waiting == null ? 0 : waiting.totalPendingWriteBytes();
+    }
+
+    /// Like [#unsentBytes], but 0 for a few bytes. With io_uring, every flush leaves its bytes until the end of the
+    /// event loop's turn, and tracking these would cost a second write.
+    long backlogBytes() {
+        long bytes = unsentBytes();
+        return bytes > UNTRACKED_BYTES_MAX ? bytes : 0;
     }
 
     /// Returns whether replies can still reach the client. If not, they are dropped.
@@ -135,7 +143,9 @@ final class ReplyWriter {
         if (needsFlush) {
             needsFlush = false;
             context.flush();
-            notifyWhenSent();
+            if (backlogBytes() > 0) {
+                notifyWhenSent();
+            }
         }
         if (closeAfterwards) {
             var _ = context.writeAndFlush(context.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
