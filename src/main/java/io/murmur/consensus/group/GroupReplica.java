@@ -721,25 +721,14 @@ public final class GroupReplica {
         long index = entry.index();
         Invariant.check(index == appliedIndex + 1, "entries must be applied in order");
         Invariant.check(index <= raft.commitIndex(), "only committed entries may be applied");
-        Change change = leaderTerm == null ? patches.decode(entry) : leaderTerm.takeCommitted(entry, step);
-        Map<Key, Long> writers = leaderTerm == null ? Collections.emptyMap() : leaderTerm.takeWriters(index);
-        Lookahead lookahead = new Lookahead(rows, change.items().keySet());
-        change.items().forEach((key, item) -> {
-            lookahead.advance();
-            if (item == null) {
-                rows.remove(key);
-            } else {
-                rows.put(key, new Row(item, index));
-                newExpiringRows += item.dueAt() == Item.NEVER ? 0 : 1;
-            }
-            local.onRowChanged(key, item, index);
-            if (leaderTerm != null) {
-                leaderTerm.noteCommitted(key, item, index);
-            }
-            if (invalidates) {
-                settings.environment().onKeyChanged(key, writers.getOrDefault(key, 0L));
-            }
-        });
+        Change change;
+        if (leaderTerm == null) {
+            // After a WrongBase, the rows have only a part of the entry. They are then replaced as a whole.
+            change = patches.forEachRow(entry, rows::find, (key, item) -> applyRow(key, item, index, invalidates, 0));
+        } else {
+            change = applyAsLeader(leaderTerm, entry, step);
+        }
+
         sizes.onApplied(change.items(), isComplete());
         change.results().forEach(result -> results.add(result, index));
         updateWallMillis(change.timeAfter(wallMillis));
@@ -748,6 +737,32 @@ public final class GroupReplica {
         }
         appliedIndex = index;
         appliedTerm = entry.term();
+    }
+
+    private Change applyAsLeader(LeaderTerm leader, LogEntry entry, GroupStep step) {
+        Change change = leader.takeCommitted(entry, step);
+        Map<Key, Long> writers = leader.takeWriters(entry.index());
+        Lookahead lookahead = new Lookahead(rows, change.items().keySet());
+        change.items().forEach((key, item) -> {
+            lookahead.advance();
+            applyRow(key, item, entry.index(), true, writers.getOrDefault(key, 0L));
+            leader.noteCommitted(key, item, entry.index());
+        });
+        return change;
+    }
+
+    /// @param writer the `NOLOOP` connection that has made the change, or 0
+    private void applyRow(Key key, @Nullable Item item, long index, boolean invalidates, long writer) {
+        if (item == null) {
+            rows.remove(key);
+        } else {
+            rows.put(key, new Row(item, index));
+            newExpiringRows += item.dueAt() == Item.NEVER ? 0 : 1;
+        }
+        local.onRowChanged(key, item, index);
+        if (invalidates) {
+            settings.environment().onKeyChanged(key, writer);
+        }
     }
 
     @Override

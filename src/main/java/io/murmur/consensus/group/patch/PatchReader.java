@@ -12,9 +12,12 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -107,24 +110,41 @@ public final class PatchReader {
     /// @param bases returns the row of a key after the previous entry, or null if there is none
     /// @throws WrongBase if a patch does not fit its row
     public Change decode(LogEntry entry, Function<Key, @Nullable Row> bases) {
-        List<Key> patchedKeys = new ArrayList<>();
-        List<RowPatch> patches = new ArrayList<>();
-        Change change = Change.decode(entry.payload(), (key, in) -> {
+        Map<Key, @Nullable Item> items = new LinkedHashMap<>();
+        Change logged = forEachRow(entry, bases, items::put);
+        return new Change(logged.wallMillis(), items, logged.results(), logged.notices());
+    }
+
+    /// Passes each change of an entry to `action`, with null for a deletion, and leaves out the patches that are
+    /// skipped. The action may replace the key's base, while that is still in the processor's cache.
+    ///
+    /// @return the entry as it is logged. The item of a patch lacks its bytes
+    /// @throws WrongBase if a patch does not fit its row. The changes before it have been passed on
+    public Change forEachRow(
+            LogEntry entry, Function<Key, @Nullable Row> bases, BiConsumer<Key, @Nullable Item> action) {
+        Deque<RowPatch> patches = new ArrayDeque<>();
+        Change logged = Change.decode(entry.payload(), (_, in) -> {
             if (in.peek() != RowPatch.TAG) {
                 return Item.readFrom(in);
             }
-            patchedKeys.add(key);
             patches.add(RowPatch.readFrom(in));
-            // This keeps the place of the key until the bases have been fetched together.
             return patches.getLast().item();
         });
-        Lookahead lookahead = new Lookahead(rows, patchedKeys);
-        for (int at = 0; at < patches.size(); at++) {
+        Lookahead lookahead = new Lookahead(rows, logged.items().keySet());
+        logged.items().forEach((key, item) -> {
             lookahead.advance();
-            RowPatch patch = patches.get(at);
-            change.items().compute(patchedKeys.get(at), (key, _) -> apply(patch, key, bases.apply(key), entry));
-        }
-        return change;
+            boolean isPatch = isItemOf(patches.peek(), item);
+            Item whole = isPatch ? apply(patches.remove(), key, bases.apply(key), entry) : item;
+            if (whole != null || !isPatch) {
+                action.accept(key, whole);
+            }
+        });
+        return logged;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each patch has its own item, and a whole item may equal it.
+    private static boolean isItemOf(@Nullable RowPatch patch, @Nullable Item item) {
+        return patch != null && patch.item() == item;
     }
 
     /// Returns the keys whose rows an entry changes.
