@@ -10,8 +10,8 @@ import java.util.List;
 public record MeasuredCommands(OperationMetrics metrics, LatencyMetrics latencies) implements CommandMeter {
 
     @Override
-    public void recordStart() {
-        metrics.recordStart();
+    public void recordStart(int count) {
+        metrics.recordStart(count);
     }
 
     @Override

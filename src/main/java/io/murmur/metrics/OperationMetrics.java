@@ -76,7 +76,11 @@ public final class OperationMetrics {
 
     /// Records that an operation has started.
     public void recordStart() {
-        inFlight.increment();
+        recordStart(1);
+    }
+
+    void recordStart(int count) {
+        inFlight.add(count);
     }
 
     /// Records that an operation has finished.

@@ -25,6 +25,11 @@ public final class ReplyEncoder {
     /// The length of a marker, a sign, 19 digits and the line end.
     private static final int HEADER_BYTES_MAX = 23;
 
+    /// The longest bulk string that is cheaper to assemble first than to pass to the sink in three parts.
+    private static final int ASSEMBLED_BYTES_MAX = 256;
+
+    private static final int ASSEMBLED_HEADER_BYTES = "$256\r\n".length();
+
     private ReplyEncoder() {}
 
     /// Returns the encoded bytes of one reply. Intended for tests and constants.
@@ -124,15 +129,30 @@ public final class ReplyEncoder {
     }
 
     private static void bulk(char marker, byte[] bytes, ByteSink sink) {
-        writeHeader(marker, bytes.length, sink);
-        put(bytes, sink);
-        put(LINE_END, sink);
+        if (bytes.length > ASSEMBLED_BYTES_MAX) {
+            writeHeader(marker, bytes.length, sink);
+            put(bytes, sink);
+            put(LINE_END, sink);
+            return;
+        }
+        byte[] whole = new byte[ASSEMBLED_HEADER_BYTES + bytes.length + LINE_END.length];
+        int start = fillHeader(marker, bytes.length, whole, ASSEMBLED_HEADER_BYTES);
+        System.arraycopy(bytes, 0, whole, ASSEMBLED_HEADER_BYTES, bytes.length);
+        whole[whole.length - 2] = '\r';
+        whole[whole.length - 1] = '\n';
+        sink.put(whole, start, whole.length - start);
     }
 
     /// Writes a line with a number. It is assembled first, because each call of the sink checks its buffer.
     private static void writeHeader(char marker, long number, ByteSink sink) {
         byte[] line = new byte[HEADER_BYTES_MAX];
-        int start = line.length;
+        int start = fillHeader(marker, number, line, line.length);
+        sink.put(line, start, line.length - start);
+    }
+
+    /// Puts a line with a number right before `end`, and returns where it starts.
+    private static int fillHeader(char marker, long number, byte[] line, int end) {
+        int start = end;
         line[--start] = '\n';
         line[--start] = '\r';
         long rest = number;
@@ -144,7 +164,7 @@ public final class ReplyEncoder {
             line[--start] = '-';
         }
         line[--start] = (byte) marker;
-        sink.put(line, start, line.length - start);
+        return start;
     }
 
     private static void put(byte[] bytes, ByteSink sink) {

@@ -27,18 +27,22 @@ import org.jspecify.annotations.Nullable;
 /// the command's values in memory. A large command therefore waits in a queue while too many bytes are in flight.
 public final class ClientCommands implements ShardClients {
 
-    /// Receives the outcome of one command. Exactly one of [#onReply], [#onNoReply] and [#onOverloaded] is called. The
-    /// methods must neither block nor throw.
+    /// Receives the outcome of a submission. Each of its commands gets either a reply or [#onNoReply], unless
+    /// [#onOverloaded] is called once for all. The methods must neither block nor throw. Only the receiver of a
+    /// burst needs those with a position.
     public interface Receiver {
 
         void onReply(Reply reply, Served served);
 
-        /// Like [#onReply], for a read of a run.
+        /// Receives the replies to consecutive commands, which share their times.
         ///
         /// @param nowNanos the current value of [System#nanoTime]
-        /// @param count how many reads with the same times this one stands for in the metrics. It may be 0
-        default void onRunReply(Reply reply, Served served, long nowNanos, int count) {
-            onReply(reply, served);
+        default void onReplies(int position, List<Reply> replies, Served served, long nowNanos) {
+            onReply(replies.getFirst(), served);
+        }
+
+        default void onNoReply(int position, boolean mayHaveRun) {
+            onNoReply(mayHaveRun);
         }
 
         /// Reports that the command has ended without a reply, for example after a timeout.
@@ -63,6 +67,41 @@ public final class ClientCommands implements ShardClients {
         void call(GroupId group, List<GroupRequest> run, ReadMode mode, int timeoutMillis);
     }
 
+    /// A request, or a *burst* of requests that differ only in their commands.
+    ///
+    /// @param first the first request. Its id is ignored, because this class assigns new ones
+    /// @param commands the commands of a burst. A list of less than two is ignored
+    public record Submission(GroupRequest first, List<Request> commands, ReadMode mode) {
+
+        int size() {
+            return Math.max(1, commands.size());
+        }
+
+        GroupRequest requestAt(int position, long id) {
+            return position == 0
+                    ? first.withId(id)
+                    : new GroupRequest(
+                            id,
+                            first.connection(),
+                            first.client(),
+                            false,
+                            new GroupOperation.Command(commands.get(position)));
+        }
+
+        long weight() {
+            // Blocking commands do not count against the byte limit. Otherwise they could starve the writes that
+            // would wake them.
+            if (first.mayBlock()) {
+                return 0;
+            }
+            long weight = 0;
+            for (Request command : size() > 1 ? commands : first.commands()) {
+                weight += command.weight();
+            }
+            return weight;
+        }
+    }
+
     /// The limits for commands in flight.
     ///
     /// @param commands the maximum number of commands that wait for a reply
@@ -75,14 +114,38 @@ public final class ClientCommands implements ShardClients {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    private record QueuedCommand(
-            GroupId group,
-            GroupRequest call,
-            ReadMode mode,
-            long weight,
-            int timeoutMillis,
-            long deadlineNanos,
-            Receiver receiver) {}
+    private static final class QueuedCommand {
+
+        private final GroupId group;
+        private final Submission submission;
+        private final long weight;
+        private final int timeoutMillis;
+        private final long deadlineNanos;
+        private final Receiver receiver;
+
+        /// The id of the first request. Those of a burst are consecutive.
+        private long firstId;
+
+        private int openCount;
+
+        QueuedCommand(GroupId group, Submission submission, int timeoutMillis, long nowNanos, Receiver receiver) {
+            this.group = group;
+            this.submission = submission;
+            this.weight = submission.weight();
+            this.timeoutMillis = timeoutMillis;
+            this.deadlineNanos = nowNanos + timeoutMillis * NANOS_PER_MILLI;
+            this.receiver = receiver;
+            this.openCount = submission.size();
+        }
+
+        long connection() {
+            return submission.first().connection();
+        }
+
+        int positionOf(long id) {
+            return (int) (id - firstId);
+        }
+    }
 
     /// The length of `started`, a power of two.
     private static final int RECENT_COMMANDS = 4_096;
@@ -135,29 +198,21 @@ public final class ClientCommands implements ShardClients {
     /// @param call the request. Its id is ignored, because this class assigns a new one
     /// @param timeoutMillis the longest time that the request may wait in the queue, and then again for its reply
     public void submit(GroupId group, GroupRequest call, int timeoutMillis, Receiver receiver) {
-        submit(group, call, ReadMode.LINEARIZABLE, timeoutMillis, System.nanoTime(), receiver);
+        submit(
+                group,
+                new Submission(call, List.of(), ReadMode.LINEARIZABLE),
+                timeoutMillis,
+                System.nanoTime(),
+                receiver);
     }
 
-    /// Queues a request that belongs to a local session, or that the local replica may answer.
+    /// Queues a burst, or a request that belongs to a local session or that the local replica may answer.
     ///
     /// @param nowNanos the current value of [System#nanoTime]
-    public void submit(
-            GroupId group, GroupRequest call, ReadMode mode, int timeoutMillis, long nowNanos, Receiver receiver) {
-        long deadlineNanos = nowNanos + timeoutMillis * NANOS_PER_MILLI;
-        if (!wake(new QueuedCommand(group, call, mode, weightOf(call), timeoutMillis, deadlineNanos, receiver))) {
+    public void submit(GroupId group, Submission submission, int timeoutMillis, long nowNanos, Receiver receiver) {
+        if (!wake(new QueuedCommand(group, submission, timeoutMillis, nowNanos, receiver))) {
             receiver.onOverloaded();
         }
-    }
-
-    private static long weightOf(GroupRequest call) {
-        if (call.mayBlock()) {
-            // Blocking commands do not count against the byte limit. Otherwise they could starve the writes that
-            // would wake them.
-            return 0;
-        }
-        return call.operation() instanceof GroupOperation.Command(var command)
-                ? command.weight()
-                : call.commands().stream().mapToLong(Request::weight).sum();
     }
 
     /// Makes sure that [#drain] runs, and passes it a new command if there is one.
@@ -166,10 +221,10 @@ public final class ClientCommands implements ShardClients {
     private boolean wake(@Nullable QueuedCommand command) {
         synchronized (this) {
             if (command != null) {
-                if (acceptedCount - endedCount.getAcquire() >= limits.commands()) {
+                if (acceptedCount - endedCount.getAcquire() + command.openCount > limits.commands()) {
                     return false;
                 }
-                acceptedCount++;
+                acceptedCount += command.openCount;
                 incoming.add(command);
             }
             if (isWakePending) {
@@ -194,8 +249,8 @@ public final class ClientCommands implements ShardClients {
         return (int) (acceptedCount - endedCount.getAcquire());
     }
 
-    private void countEnded() {
-        endedCount.setRelease(endedCount.getPlain() + 1);
+    private void countEnded(int count) {
+        endedCount.setRelease(endedCount.getPlain() + count);
     }
 
     /// Starts the queued and the newly arrived commands, as far as the byte limit allows. Runs on the shard's thread.
@@ -209,8 +264,7 @@ public final class ClientCommands implements ShardClients {
         }
         for (QueuedCommand command : arrived) {
             // A command must not overtake a queued command of the same connection.
-            if ((!queue.isEmpty() && queuedByConnection.contains(command.call().connection()))
-                    || !fitsByteLimit(command)) {
+            if ((!queue.isEmpty() && queuedByConnection.contains(command.connection())) || !fitsByteLimit(command)) {
                 queue.add(command);
                 adjustQueuedCount(command, 1);
             } else {
@@ -221,7 +275,7 @@ public final class ClientCommands implements ShardClients {
     }
 
     private void adjustQueuedCount(QueuedCommand command, int delta) {
-        long connection = command.call().connection();
+        long connection = command.connection();
         Integer previousCount = queuedByConnection.remove(connection);
         int count = (previousCount == null ? 0 : previousCount) + delta;
         if (count > 0) {
@@ -230,40 +284,45 @@ public final class ClientCommands implements ShardClients {
     }
 
     private boolean fitsByteLimit(QueuedCommand command) {
-        boolean isSmall = command.weight() < limits.bytes() / SMALL_DIVISOR;
-        return bytes == 0 || bytes + command.weight() <= (isSmall ? 2 * limits.bytes() : limits.bytes());
+        boolean isSmall = command.weight < limits.bytes() / SMALL_DIVISOR;
+        return bytes == 0 || bytes + command.weight <= (isSmall ? 2 * limits.bytes() : limits.bytes());
     }
 
     private void start(QueuedCommand command, long nowNanos) {
         if (sender == null) {
-            countEnded();
+            countEnded(command.openCount);
             // The shard has not opened yet. The command has certainly not run.
-            command.receiver().onNoReply(false);
-        } else if (nowNanos - command.deadlineNanos() >= 0) {
-            countEnded();
+            for (int position = 0; position < command.openCount; position++) {
+                command.receiver.onNoReply(position, false);
+            }
+        } else if (nowNanos - command.deadlineNanos >= 0) {
+            countEnded(command.openCount);
             // The command has waited in the queue for its whole timeout.
-            command.receiver().onOverloaded();
+            command.receiver.onOverloaded();
         } else {
-            bytes += command.weight();
+            bytes += command.weight;
             addToRun(command);
         }
     }
 
     private void addToRun(QueuedCommand command) {
         if (firstOfRun != null
-                && (firstOfRun.group().number() != command.group().number()
-                        || firstOfRun.timeoutMillis() != command.timeoutMillis()
-                        || !firstOfRun.mode().equals(command.mode()))) {
+                && (firstOfRun.group.number() != command.group.number()
+                        || firstOfRun.timeoutMillis != command.timeoutMillis
+                        || !firstOfRun.submission.mode().equals(command.submission.mode()))) {
             sendRun();
         }
         firstOfRun = firstOfRun == null ? command : firstOfRun;
-        lastId++;
-        QueuedCommand displaced = started[indexOf(lastId)];
-        if (displaced != null) {
-            startedEarlier.put(lastId - RECENT_COMMANDS, displaced);
+        command.firstId = lastId + 1;
+        for (int position = 0; position < command.openCount; position++) {
+            lastId++;
+            QueuedCommand displaced = started[indexOf(lastId)];
+            if (displaced != null) {
+                startedEarlier.put(lastId - RECENT_COMMANDS, displaced);
+            }
+            started[indexOf(lastId)] = command;
+            run.add(command.submission.requestAt(position, lastId));
         }
-        started[indexOf(lastId)] = command;
-        run.add(command.call().withId(lastId));
     }
 
     private void sendRun() {
@@ -272,7 +331,7 @@ public final class ClientCommands implements ShardClients {
             List<GroupRequest> requests = run;
             run = new ArrayList<>(requests.size());
             firstOfRun = null;
-            Objects.requireNonNull(sender).call(first.group(), requests, first.mode(), first.timeoutMillis());
+            Objects.requireNonNull(sender).call(first.group, requests, first.submission.mode(), first.timeoutMillis);
         }
     }
 
@@ -286,30 +345,33 @@ public final class ClientCommands implements ShardClients {
 
     @Override
     public void onReply(long id, Reply reply, Served served) {
-        Receiver receiver = complete(id);
-        if (receiver != null) {
-            receiver.onReply(reply, served);
+        QueuedCommand command = remove(id);
+        if (command != null) {
+            complete(command, 1);
+            command.receiver.onReplies(command.positionOf(id), List.of(reply), served, System.nanoTime());
         }
     }
 
     @Override
-    public void onReplies(List<GroupRequest> reads, List<Reply> replies, Served served) {
+    public void onReplies(List<GroupRequest> requests, List<Reply> replies, Served served) {
         long nowNanos = System.nanoTime();
-        int count = 0;
-        QueuedCommand next = find(reads.getFirst().id());
-        for (int i = 0; i < reads.size(); i++) {
-            QueuedCommand command = next;
-            next = i + 1 < reads.size() ? find(reads.get(i + 1).id()) : null;
+        for (int start = 0, end; start < requests.size(); start = end) {
+            long id = requests.get(start).id();
+            QueuedCommand command = remove(id);
+            end = start + 1;
             if (command != null) {
-                count++;
-                // The reads of a pipeline share a reading of the clock, and so their deadline. The last one counts for
-                // all.
-                int counted = next != null && next.deadlineNanos() == command.deadlineNanos() ? 0 : count;
-                count -= counted;
-                complete(reads.get(i).id());
-                command.receiver().onRunReply(replies.get(i), served, nowNanos, counted);
+                while (end < requests.size()
+                        && continuesBurst(command, requests.get(end).id(), id + end - start)) {
+                    remove(requests.get(end++).id());
+                }
+                complete(command, end - start);
+                command.receiver.onReplies(command.positionOf(id), replies.subList(start, end), served, nowNanos);
             }
         }
+    }
+
+    private boolean continuesBurst(QueuedCommand burst, long id, long expectedId) {
+        return id == expectedId && burst.equals(find(id));
     }
 
     private @Nullable QueuedCommand find(long id) {
@@ -318,30 +380,37 @@ public final class ClientCommands implements ShardClients {
 
     @Override
     public void onNoReply(long id, boolean mayHaveRun) {
-        Receiver receiver = complete(id);
-        if (receiver != null) {
-            receiver.onNoReply(mayHaveRun);
+        QueuedCommand command = remove(id);
+        if (command != null) {
+            complete(command, 1);
+            command.receiver.onNoReply(command.positionOf(id), mayHaveRun);
         }
     }
 
     @Override
     public boolean isAwaited(long id) {
         QueuedCommand command = find(id);
-        return command != null && command.receiver().isAwaited();
+        return command != null && command.receiver.isAwaited();
     }
 
-    private @Nullable Receiver complete(long id) {
-        QueuedCommand command = isRecent(id) ? started[indexOf(id)] : startedEarlier.remove(id);
-        if (command == null) {
-            return null;
-        } else if (isRecent(id)) {
-            started[indexOf(id)] = null;
+    private @Nullable QueuedCommand remove(long id) {
+        if (!isRecent(id)) {
+            return startedEarlier.remove(id);
         }
-        countEnded();
-        bytes -= command.weight();
-        if (!queue.isEmpty()) {
-            wake(null);
+        QueuedCommand command = started[indexOf(id)];
+        started[indexOf(id)] = null;
+        return command;
+    }
+
+    /// Counts requests as ended. A burst keeps its bytes until the last one.
+    private void complete(QueuedCommand command, int count) {
+        countEnded(count);
+        command.openCount -= count;
+        if (command.openCount == 0) {
+            bytes -= command.weight;
+            if (!queue.isEmpty()) {
+                wake(null);
+            }
         }
-        return command.receiver();
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.local.ReadMode;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.machine.NodeId;
@@ -12,6 +13,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,6 +116,56 @@ class ClientCommandsTest {
         assertEquals(1, tasks.size());
         tasks.getFirst().run();
         assertEquals(List.of("7: [1, 2]", "8: [3]", "7: [4]"), runs);
+    }
+
+    @Test
+    void passesEachOutcomeOfABurstWithItsPosition() {
+        List<GroupRequest> requests = new ArrayList<>();
+        commands.open((_, run, _, _) -> requests.addAll(run));
+        submitBurst(4);
+        submitBurst(2);
+        assertEquals(4, commands.inFlight());
+
+        commands.onReplies(requests.subList(2, 4), List.of(Replies.OK, Replies.OK), SERVED);
+        commands.onNoReply(requests.get(1).id(), true);
+        commands.onReplies(requests, Collections.nCopies(4, Replies.OK), SERVED);
+
+        assertEquals(List.of("overloaded", "2 from 2", "gave up 1", "1 from 0"), answers);
+        assertEquals(0, commands.inFlight());
+    }
+
+    private void submitBurst(int size) {
+        Request get = Request.of("GET", "k");
+        var burst = new ClientCommands.Submission(
+                new GroupRequest(0, 1, 0, new GroupOperation.Command(get)),
+                Collections.nCopies(size, get),
+                ReadMode.LINEARIZABLE);
+        commands.submit(new GroupId(0), burst, MINUTE_MILLIS, System.nanoTime(), new ClientCommands.Receiver() {
+            @Override
+            public void onReply(Reply reply, Served served) {
+                answers.add("answered without a position");
+            }
+
+            @Override
+            public void onReplies(int position, List<Reply> replies, Served served, long nowNanos) {
+                answers.add(replies.size() + " from " + position);
+            }
+
+            @Override
+            public void onNoReply(boolean mayHaveRun) {
+                answers.add("gave up without a position");
+            }
+
+            @Override
+            public void onNoReply(int position, boolean mayHaveRun) {
+                answers.add("gave up " + position);
+            }
+
+            @Override
+            public void onOverloaded() {
+                answers.add("overloaded");
+            }
+        });
     }
 
     @Test

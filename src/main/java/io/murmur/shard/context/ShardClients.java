@@ -13,10 +13,10 @@ public interface ShardClients {
 
     void onReply(long id, Reply reply, Served served);
 
-    /// Delivers the replies to a run of short reads, which share their times.
-    default void onReplies(List<GroupRequest> reads, List<Reply> replies, Served served) {
-        for (int i = 0; i < reads.size(); i++) {
-            onReply(reads.get(i).id(), replies.get(i), served);
+    /// Delivers the replies to a run of short reads or to combined writes, which share their times.
+    default void onReplies(List<GroupRequest> requests, List<Reply> replies, Served served) {
+        for (int i = 0; i < requests.size(); i++) {
+            onReply(requests.get(i).id(), replies.get(i), served);
         }
     }
 

@@ -87,7 +87,7 @@ public final class HostedLocalReads implements LocalReadHost, ShardClients, Tick
         }
     }
 
-    /// The reads of a run belong to no session.
+    /// Runs and combined writes belong to no session.
     @Override
     public void onReplies(List<GroupRequest> run, List<Reply> replies, Served served) {
         clients.onReplies(run, replies, served);

@@ -19,7 +19,7 @@ record ReplyRouter(ShardClients clients, ShardClients transactions) implements S
         senderOf(id).onReply(id, reply, served);
     }
 
-    /// Only clients send runs.
+    /// Only the requests of clients form runs or are combined.
     @Override
     public void onReplies(List<GroupRequest> run, List<Reply> replies, Served served) {
         clients.onReplies(run, replies, served);

@@ -26,11 +26,21 @@ public interface Call {
         return request();
     }
 
+    /// Returns the requests of this call. A handler that [takes bursts][CommandHandler#takesBursts] may get several.
+    default List<Request> requests() {
+        return List.of(request());
+    }
+
     Session session();
 
     /// Sets the reply. Must be called exactly once, during [CommandHandler#handle] or later. The connection sends
     /// replies in the order of their commands.
     void answer(Reply reply);
+
+    /// Sets the replies to some of the [#requests], beginning with the one at `position`.
+    default void answerAt(int position, List<Reply> replies) {
+        answer(replies.getFirst());
+    }
 
     /// Ends a command whose reply is delivered as pushes through the subscriber's mailbox, like `SUBSCRIBE`. If the
     /// command is wrapped in another command, its reply is `OK`.

@@ -10,6 +10,11 @@ public interface CommandHandler {
 
     void handle(Call call);
 
+    /// Returns whether a connection may pass consecutive requests for this handler in one call, see [Call#requests].
+    default boolean takesBursts() {
+        return false;
+    }
+
     /// Returns the handler for a request that has been chosen to run alone on its connection. Only that handler may
     /// wait for something before it submits an operation. Later commands could otherwise overtake it.
     default CommandHandler whenAlone() {

@@ -93,6 +93,14 @@ final class Connection implements Subscriber.Outlet {
     private final ReadOrder readOrder = new ReadOrder(Safeguards.ALL);
     /// The commands whose replies have not been written yet, oldest first.
     private final ArrayDeque<PendingCommand> commands = new ArrayDeque<>();
+    /// The number of requests in `commands`. A [Burst] has several.
+    private int unansweredCount;
+
+    /// The newest command and its entry, while it waits for further requests to join its [Burst]; otherwise null.
+    private @Nullable OpenBurst openBurst;
+
+    private record OpenBurst(PendingCommand command, CommandRegistry.Entry entry) {}
+
     /// The command that must finish before the next command is read; null if there is none.
     private @Nullable PendingCommand barrier;
     /// The operation that [#admit] is submitting at the moment. If it starts before that method returns, it did not
@@ -309,7 +317,7 @@ final class Connection implements Subscriber.Outlet {
 
     private boolean mayReadRequests() {
         return phase == Phase.OPEN
-                && commands.size() < limits.unansweredMax()
+                && unansweredCount < limits.unansweredMax()
                 && heldBytes < limits.memoryBytesSoft()
                 && writer.mayWrite();
     }
@@ -327,17 +335,25 @@ final class Connection implements Subscriber.Outlet {
     /// Reports the latency of a command to the slow log and the sampler. Does nothing if the command has no reply
     /// yet.
     void recordLatency(PendingCommand command) {
+        Reply reply = command.reply();
+        if (reply != null) {
+            recordLatency(command, command.request(), reply);
+        }
+    }
+
+    /// Reports the latency of one request of a command, if its breakdown was recorded.
+    void recordLatency(PendingCommand command, Request request, Reply reply) {
         LatencyChain chain = command.latencyChain();
-        if (chain == null || command.reply() == null) {
+        if (chain == null) {
             return;
         }
         if (dependencies.slowLog().isSlow(command.elapsedNanos()) && !command.isBlocking()) {
-            dependencies.slowLog().add(command.request(), session, chain::totalBreakdown);
+            dependencies.slowLog().add(request, session, chain::totalBreakdown);
         }
         // The weight is the number of commands that this sample stands for, or 0 if the command is not sampled.
         int weight = dependencies.sampler().drawSampleWeight(chain.endNanos());
         if (weight > 0) {
-            command.addTo(dependencies.sampler(), chain.totalBreakdown(), weight);
+            command.addTo(dependencies.sampler(), request, reply, chain.totalBreakdown(), weight);
         }
     }
 
@@ -356,6 +372,7 @@ final class Connection implements Subscriber.Outlet {
                 }
             }
         }
+        startBurst();
         clock.endRun();
         reportMemory();
     }
@@ -364,6 +381,10 @@ final class Connection implements Subscriber.Outlet {
     /// into the input buffer instead.
     private void startCommand(Request request) {
         CommandRegistry.Entry registered = registry.entryOf(request, session);
+        if (joinsBurst(request, registered)) {
+            return;
+        }
+        startBurst();
         CommandRegistry.Entry ordinary = session.transaction() == null ? registered : registered.asQueued();
         if (ordinary.waitsForEarlier() && !commands.isEmpty() && !continuesPublishing(ordinary)) {
             input.postpone(request);
@@ -384,12 +405,50 @@ final class Connection implements Subscriber.Outlet {
             session.setReplyMode(ReplyMode.SKIP_THIS);
         }
         LimitedWrite write = dependencies.writeGate().examine(entry.facts(), request, session, registry);
-        if (write == null) {
-            command.run(() -> entry.handler().handle(command));
+        if (write == null && entry.handler().takesBursts() && !input.isEmpty() && mayBeInBurst(request)) {
+            openBurst = new OpenBurst(command, entry);
         } else {
-            startWithinLimit(command, entry.handler(), write);
+            callHandler(command, entry.handler(), write);
         }
-        if (!command.isInRun() || request.weight() > RUN_REQUEST_BYTES_MAX) {
+    }
+
+    /// Returns whether neither the request nor the session needs any bookkeeping for single commands.
+    private boolean mayBeInBurst(Request request) {
+        return request.weight() <= RUN_REQUEST_BYTES_MAX
+                && session.reader() == null
+                && session.subscriber() == null
+                && session.usage() == null
+                && session.replyMode() == ReplyMode.ON;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // The router reuses the entry of a command and group.
+    private boolean joinsBurst(Request request, CommandRegistry.Entry entry) {
+        boolean joins = openBurst != null
+                && entry == openBurst.entry()
+                && request.weight() <= RUN_REQUEST_BYTES_MAX
+                && dependencies.writeGate().examine(entry.facts(), request, session, registry) == null
+                && openBurst.command().addToBurst(request);
+        unansweredCount += joins ? 1 : 0;
+        return joins;
+    }
+
+    /// Starts the command that has waited for further requests, if there is one.
+    private void startBurst() {
+        OpenBurst burst = openBurst;
+        if (burst != null) {
+            openBurst = null;
+            dependencies.statistics().commands().add(burst.command().requests().size() - 1);
+            callHandler(burst.command(), burst.entry().handler(), null);
+        }
+    }
+
+    private void callHandler(PendingCommand command, CommandHandler handler, @Nullable LimitedWrite write) {
+        if (write == null) {
+            command.run(() -> handler.handle(command));
+        } else {
+            startWithinLimit(command, handler, write);
+        }
+        if (!command.isInRun() || command.request().weight() > RUN_REQUEST_BYTES_MAX) {
             clock.endRun();
         }
         // Set after the handler has run, because `HELLO` and `CLIENT REPLY` also apply to their own reply.
@@ -454,6 +513,8 @@ final class Connection implements Subscriber.Outlet {
     }
 
     private PendingCommand newCommand(Request request) {
+        startBurst();
+        unansweredCount++;
         long now = clock.nextNanos();
         PendingCommand command =
                 new PendingCommand(this, request, now, now + limits.commandTimeoutMillis() * 1_000_000);
@@ -613,6 +674,10 @@ final class Connection implements Subscriber.Outlet {
             if (!head.isSilent()) {
                 writer.write(reply, head.protocol());
             }
+            unansweredCount--;
+            if (head.continueBurst()) {
+                continue;
+            }
             commands.poll();
             head.endTracking();
             head.releaseReservation();
@@ -738,6 +803,7 @@ final class Connection implements Subscriber.Outlet {
             commands.forEach(PendingCommand::endTracking);
             commands.forEach(PendingCommand::releaseReservationLater);
             commands.clear();
+            openBurst = null;
             heldBytes = 0;
             keyOrder.discardWaiting();
             completions.close();

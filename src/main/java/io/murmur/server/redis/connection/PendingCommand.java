@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /// One command of a [Connection], from its arrival until its reply is written. The command's handler receives this
 /// object as its [Call]. The reply is kept here until the replies to all earlier commands are written.
 ///
-/// Used only on the connection's event loop.
+/// It may also stand for the requests that follow it, as a [Burst]. Used only on the connection's event loop.
 final class PendingCommand implements Call {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingCommand.class);
@@ -104,6 +104,9 @@ final class PendingCommand implements Call {
     private @Nullable Key firstWrittenKey;
     private @Nullable Key lastWrittenKey;
     private @Nullable Reply reply;
+
+    /// Null unless further requests have joined this one. Then it has all replies.
+    private @Nullable Burst burst;
     private @Nullable CommandFacts facts;
     private String shownName = CommandRegistry.UNKNOWN;
     private LargeArguments.@Nullable Reservation reservation;
@@ -117,11 +120,38 @@ final class PendingCommand implements Call {
         this.arrivedNanos = timeoutStartNanos;
         this.timeoutStartNanos = timeoutStartNanos;
         this.deadlineNanos = deadlineNanos;
-        this.heldBytes = OVERHEAD_BYTES + request.weight();
+        this.heldBytes = heldBytesOf(request);
         this.usage = connection.session().usage();
         if (usage != null) {
             usage.beginCommand(heldBytes);
         }
+    }
+
+    /// Returns the memory that is counted for a request until it has its reply.
+    static long heldBytesOf(Request request) {
+        return OVERHEAD_BYTES + request.weight();
+    }
+
+    /// Adds the next request to this command, which must not have started. Returns false if its burst is full.
+    boolean addToBurst(Request next) {
+        if (burst == null) {
+            burst = new Burst(request);
+        }
+        boolean hasSpace = burst.hasSpaceFor(next);
+        if (hasSpace) {
+            burst.add(next);
+            connection.adjustHeldBytes(this, heldBytesOf(next));
+        }
+        return hasSpace;
+    }
+
+    /// Moves on to the next reply of a burst, after [#reply] was written. Returns false if that was the last one.
+    boolean continueBurst() {
+        if (burst == null || burst.isAtLastReply()) {
+            return false;
+        }
+        connection.adjustHeldBytes(this, -burst.removeNextReply());
+        return true;
     }
 
     /// Fixes the protocol version of the reply, and whether it is suppressed. `HELLO` and `CLIENT REPLY` change these
@@ -177,9 +207,9 @@ final class PendingCommand implements Call {
 
     /// Adds this command to the sampler. Blocking commands are left out, because their duration is the client's
     /// choice.
-    void addTo(CommandSampler sampler, LatencyBreakdown latency, int weight) {
+    void addTo(CommandSampler sampler, Request answered, Reply itsReply, LatencyBreakdown latency, int weight) {
         if (facts != null && !isBlocking()) {
-            sampler.add(facts, request, database, reply instanceof Reply.Failure, latency, weight);
+            sampler.add(facts, answered, database, itsReply instanceof Reply.Failure, latency, weight);
         }
     }
 
@@ -248,9 +278,43 @@ final class PendingCommand implements Call {
     }
 
     private void answerWithError(Reply error) {
-        if (reply == null) {
-            answer(error);
+        if (burst == null) {
+            if (reply == null) {
+                answer(error);
+            }
+            return;
         }
+        for (int position = 0; position < burst.requests().size(); position++) {
+            if (!burst.isAnswered(position)) {
+                answerAt(position, List.of(error));
+            }
+        }
+    }
+
+    @Override
+    public List<Request> requests() {
+        return burst == null ? List.of(request) : burst.requests();
+    }
+
+    @Override
+    public void answerAt(int position, List<Reply> replies) {
+        if (burst == null) {
+            answer(replies.getFirst());
+            return;
+        }
+        long addedBytes = 0;
+        int failures = 0;
+        for (int i = 0; i < replies.size(); i++) {
+            addedBytes += burst.answer(position + i, replies.get(i));
+            failures += countIfError(replies.get(i)) ? 1 : 0;
+            connection.recordLatency(this, burst.requests().get(position + i), replies.get(i));
+        }
+        latencyChain = null;
+        connection.adjustHeldBytes(this, addedBytes);
+        connection
+                .statistics()
+                .byCommand()
+                .recordExecutions(shownName, replyNanos() - arrivedNanos, replies.size(), failures);
     }
 
     @Override
@@ -290,13 +354,17 @@ final class PendingCommand implements Call {
         }
     }
 
+    private boolean countIfError(Reply newReply) {
+        if (newReply instanceof Reply.Failure failure) {
+            connection.statistics().errors().increment();
+            connection.statistics().byError().count(failure.code());
+        }
+        return newReply instanceof Reply.Failure;
+    }
+
     private void recordStatistics(Reply newReply) {
         ServerStatistics statistics = connection.statistics();
-        boolean hasFailed = newReply instanceof Reply.Failure;
-        if (newReply instanceof Reply.Failure failure) {
-            statistics.errors().increment();
-            statistics.byError().count(failure.code());
-        }
+        boolean hasFailed = countIfError(newReply);
         if (shownName.equals(CommandRegistry.UNKNOWN)) {
             return;
         }
@@ -306,7 +374,7 @@ final class PendingCommand implements Call {
         } else {
             // The time that a command was blocked is the client's choice, so it does not count as latency.
             long nanos = session().unblock() ? 0 : replyNanos() - arrivedNanos;
-            statistics.byCommand().recordExecution(shownName, nanos, hasFailed);
+            statistics.byCommand().recordExecutions(shownName, nanos, 1, hasFailed ? 1 : 0);
         }
     }
 
@@ -418,7 +486,7 @@ final class PendingCommand implements Call {
     @Override
     public void setRetainedBytes(long bytes) {
         dropsOutcomes = true;
-        connection.adjustHeldBytes(this, OVERHEAD_BYTES + request.weight() + bytes - heldBytes);
+        connection.adjustHeldBytes(this, heldBytesOf(request) + bytes - heldBytes);
     }
 
     /// Restarts the timeout once half of it has passed. That also drops the latencies recorded so far, because they
@@ -504,9 +572,10 @@ final class PendingCommand implements Call {
         return untilNanos() - timeoutStartNanos;
     }
 
+    /// Returns the reply that is written next, or null if it is not ready.
     @Nullable
     Reply reply() {
-        return reply;
+        return burst == null ? reply : burst.nextReply();
     }
 
     RespVersion protocol() {

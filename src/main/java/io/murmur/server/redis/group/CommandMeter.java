@@ -7,8 +7,8 @@ import java.util.List;
 /// Counts and times the commands that [GroupSender] sends to Raft and Paxos groups. May be called from any thread.
 public interface CommandMeter {
 
-    /// Records that a command has been sent to its group.
-    void recordStart();
+    /// Records that `count` commands have been sent to their group.
+    void recordStart(int count);
 
     /// Records that `count` commands have received their replies, or have failed without one.
     ///

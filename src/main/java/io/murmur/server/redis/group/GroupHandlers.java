@@ -27,7 +27,11 @@ final class GroupHandlers {
 
     /// Marks the handler of a command that [GroupRouter] has taken. `KV.ONCE` and `KV.FENCE` may wrap only such
     /// commands.
-    record Routed(CommandHandler handler) implements CommandHandler {
+    record Routed(CommandHandler handler, boolean takesBursts) implements CommandHandler {
+
+        Routed(CommandHandler handler) {
+            this(handler, false);
+        }
 
         @Override
         public void handle(Call call) {
@@ -55,7 +59,10 @@ final class GroupHandlers {
                 sender.sendOrdinary(call, group, isRead);
             }
         };
-        return routedEntry(facts, handler, false);
+        // In Paxos, a request waits for the reply to the previous one. The connection may replace the error of a scan.
+        boolean takesBursts =
+                !sender.plan().namespaceOf(group).isPaxos() && !facts.name().endsWith("SCAN");
+        return new Entry(facts, facts.displayName(), new Routed(handler, takesBursts), false, false);
     }
 
     /// Returns an entry that sends a command to the one group that has all its keys.

@@ -126,7 +126,7 @@ public final class GroupSender {
         send(call, group, true, groupRequest, ReadModes.ofRead(call.session(), plan().namespaceOf(group)), onReply);
     }
 
-    /// Sends the request of an [OrdinaryCommand], and passes the reply to the client.
+    /// Sends the requests of an [OrdinaryCommand], and passes the replies to the client.
     void sendOrdinary(Call call, GroupId group, boolean isRead) {
         Namespace namespace = plan().namespaceOf(group);
         ReadMode mode =
@@ -167,8 +167,14 @@ public final class GroupSender {
             long receivedNanos,
             long sentNanos,
             @Nullable Consumer<Reply> onReply) {
-        var sent = new SentRequest(
-                call, groupRequest, isRead, meter, self, plan().isReplicated(), receivedNanos, sentNanos, onReply);
-        commands.submit(group, groupRequest, mode, timeoutMillis, sentNanos, sent);
+        List<Request> burst = onReply == null ? call.requests() : List.of(call.request());
+        var times = new SentRequest.Times(receivedNanos, sentNanos);
+        var sent = new SentRequest(call, groupRequest, burst.size(), isRead, metering(), times, onReply);
+        commands.submit(
+                group, new ClientCommands.Submission(groupRequest, burst, mode), timeoutMillis, sentNanos, sent);
+    }
+
+    private SentRequest.Metering metering() {
+        return new SentRequest.Metering(meter, self, plan().isReplicated());
     }
 }

@@ -14,16 +14,24 @@ import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.context.ShardClients;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A request that [GroupSender] has passed to the shard, until its reply is back at the connection.
+/// A request or a burst of them that [GroupSender] has passed to the shard, until all replies are back at the
+/// connection.
 ///
-/// The shard's thread reports the outcome, which is recorded in the metrics. [#run] then delivers the reply on the
-/// connection's event loop.
-final class SentRequest implements ClientCommands.Receiver, Runnable {
+/// The shard's thread reports each outcome, which is recorded in the metrics. A [Delivery] then passes the replies on
+/// in the connection's event loop.
+final class SentRequest implements ClientCommands.Receiver {
+
+    /// @param isReplicated see `GroupPlan.isReplicated`
+    record Metering(CommandMeter meter, NodeId self, boolean isReplicated) {}
+
+    /// @param receivedNanos the time from which the request has waited for earlier commands of its connection
+    record Times(long receivedNanos, long sentNanos) {}
+
     private static final Reply OUTCOME_UNKNOWN = new Reply.Failure(
             "UNKNOWN",
             "the command may or may not have been executed; read the key on this connection before you retry it");
@@ -35,85 +43,78 @@ final class SentRequest implements ClientCommands.Receiver, Runnable {
     private static final int STAGES = 5;
 
     private final Call call;
-    private final CommandMeter meter;
-    private final NodeId self;
-    private final boolean isReplicated;
+    private final Metering metering;
+    private final Times times;
     private final boolean isRead;
     private final boolean mayBlock;
-    private final long receivedNanos;
-    private final long sentNanos;
     private final @Nullable Consumer<Reply> onReply;
-
     private volatile boolean hasDisconnected;
 
-    // The outcome. `Call.resume` publishes these fields to the event loop.
-    private @Nullable Reply reply;
-    private long latencyNanos;
+    /// The number of requests whose replies have not reached the event loop.
+    private int openCount;
 
-    /// The leader's times, or null if the request has failed without a reply.
-    private @Nullable Served served;
-
-    private boolean isOverloaded;
-
-    /// Records that a request is sent now. Must be called on the connection's event loop.
+    /// Records that requests are sent now. Must be called on the connection's event loop.
     ///
-    /// @param isReplicated see `GroupPlan.isReplicated`
-    /// @param receivedNanos the time from which the request has waited for earlier commands of its connection
-    /// @param onReply receives the reply. Null if this is the command's only request, and its reply is the client's
+    /// @param request the first of `count` requests
+    /// @param onReply receives the reply. Null if these are the command's only requests, and their replies are the
+    ///     client's
     SentRequest(
             Call call,
             GroupRequest request,
+            int count,
             boolean isRead,
-            CommandMeter meter,
-            NodeId self,
-            boolean isReplicated,
-            long receivedNanos,
-            long sentNanos,
+            Metering metering,
+            Times times,
             @Nullable Consumer<Reply> onReply) {
         this.call = call;
-        this.meter = meter;
-        this.self = self;
-        this.isReplicated = isReplicated;
+        this.openCount = count;
+        this.metering = metering;
+        this.times = times;
         this.isRead = isRead;
         this.mayBlock = request.mayBlock();
-        this.receivedNanos = receivedNanos;
-        this.sentNanos = sentNanos;
         this.onReply = onReply;
-        meter.recordStart();
+        metering.meter().recordStart(count);
         if (mayBlock) {
             call.session().setDisconnectHook(() -> hasDisconnected = true);
         }
     }
 
     @Override
-    public void onReply(Reply groupReply, Served times) {
-        onRunReply(groupReply, times, System.nanoTime(), 1);
+    public void onReply(Reply reply, Served served) {
+        onReplies(0, List.of(reply), served, System.nanoTime());
     }
 
     @Override
-    public void onRunReply(Reply groupReply, Served times, long nowNanos, int count) {
-        reply = groupReply;
-        served = times;
+    public void onReplies(int position, List<Reply> replies, Served served, long nowNanos) {
         // The time that a blocking command waits is the client's choice, so it does not count as latency.
-        latencyNanos = mayBlock ? times.nanos() : nowNanos - sentNanos;
-        if (count > 0) {
-            boolean isDiskFull = groupReply instanceof Reply.Failure && groupReply.equals(ShardClients.DISK_FULL);
-            meter.recordEnd(isRead, isDiskFull ? new Outcome.Failed(Failure.DISK_FULL) : ANSWERED, latencyNanos, count);
-            meter.recordLatency(isRead, path(), count);
-        }
-        call.resume(this);
+        long latencyNanos = mayBlock ? served.nanos() : nowNanos - times.sentNanos();
+        boolean isDiskFull =
+                replies.getFirst() instanceof Reply.Failure failure && failure.equals(ShardClients.DISK_FULL);
+        List<Span> path = pathOf(served, latencyNanos);
+        metering.meter()
+                .recordEnd(
+                        isRead,
+                        isDiskFull ? new Outcome.Failed(Failure.DISK_FULL) : ANSWERED,
+                        latencyNanos,
+                        replies.size());
+        metering.meter().recordLatency(isRead, path, replies.size());
+        call.resume(new Delivery(position, replies, path));
     }
 
     @Override
     public void onNoReply(boolean mayHaveRun) {
+        onNoReply(0, mayHaveRun);
+    }
+
+    @Override
+    public void onNoReply(int position, boolean mayHaveRun) {
         // If the request may have been executed, a read is safe to retry, but the outcome of a write is unknown.
-        fail(!mayHaveRun ? Failure.TOO_FEW_OWNERS : isRead ? Failure.TRY_AGAIN : Failure.UNKNOWN);
+        fail(position, !mayHaveRun ? Failure.TOO_FEW_OWNERS : isRead ? Failure.TRY_AGAIN : Failure.UNKNOWN, 1);
     }
 
     @Override
     public void onOverloaded() {
-        isOverloaded = true;
-        fail(Failure.OVERLOADED);
+        fail(0, Failure.OVERLOADED, openCount);
     }
 
     @Override
@@ -123,45 +124,63 @@ final class SentRequest implements ClientCommands.Receiver, Runnable {
         return !hasDisconnected;
     }
 
-    private void fail(Failure failure) {
-        reply = failure == Failure.UNKNOWN ? OUTCOME_UNKNOWN : FailureReplies.of(failure);
-        latencyNanos = System.nanoTime() - sentNanos;
-        meter.recordEnd(isRead, new Outcome.Failed(failure), latencyNanos, 1);
-        call.resume(this);
+    private void fail(int position, Failure failure, int count) {
+        Reply reply = failure == Failure.UNKNOWN ? OUTCOME_UNKNOWN : FailureReplies.of(failure);
+        long latencyNanos = System.nanoTime() - times.sentNanos();
+        Stage stage = failure == Failure.OVERLOADED ? Stage.COORDINATOR_QUEUE : Stage.SILENCE;
+        metering.meter().recordEnd(isRead, new Outcome.Failed(failure), latencyNanos, count);
+        call.resume(new Delivery(
+                position, Collections.nCopies(count, reply), List.of(new Span(stage, metering.self(), latencyNanos))));
     }
 
-    @Override
-    public void run() {
-        // An earlier or later request could make the command slow, so only a sole request may skip the breakdown.
-        if (onReply != null || call.needsLatency()) {
-            call.recordLatency(receivedNanos, sentNanos, path());
+    /// The replies to consecutive requests, on their way to the event loop.
+    private final class Delivery implements Runnable {
+
+        private final int position;
+        private final List<Reply> replies;
+        private final List<Span> path;
+
+        Delivery(int position, List<Reply> replies, List<Span> path) {
+            this.position = position;
+            this.replies = replies;
+            this.path = path;
         }
-        call.session().groupOrder().onReply();
-        if (onReply == null) {
-            call.answer(Objects.requireNonNull(reply));
-        } else {
-            onReply.accept(Objects.requireNonNull(reply));
+
+        @Override
+        public void run() {
+            // An earlier or later request could make the command slow, so only a sole request may skip the breakdown.
+            if (onReply != null || call.needsLatency()) {
+                call.recordLatency(times.receivedNanos(), times.sentNanos(), path);
+            }
+            openCount -= replies.size();
+            if (openCount == 0) {
+                call.session().groupOrder().onReply();
+            }
+            if (onReply == null) {
+                call.answerAt(position, replies);
+            } else {
+                onReply.accept(replies.getFirst());
+            }
         }
     }
 
     /// Splits the latency into its stages. The part that neither the leader nor the network accounts for was spent in
     /// this node's queues.
-    private List<Span> path() {
-        Served times = served;
-        if (times == null) {
-            return List.of(new Span(isOverloaded ? Stage.COORDINATOR_QUEUE : Stage.SILENCE, self, latencyNanos));
-        }
+    private List<Span> pathOf(Served served, long latencyNanos) {
         List<Span> path = new ArrayList<>(STAGES);
         Span.addIfNotEmpty(
-                path, Stage.COORDINATOR_QUEUE, self, Math.max(0, latencyNanos - times.nanos() - times.linkNanos()));
-        Span.addIfNotEmpty(path, Stage.LINK, times.leader(), times.linkNanos());
-        Span.addIfNotEmpty(path, Stage.REPLICA_QUEUE, times.leader(), times.queuedNanos());
-        Span.addIfNotEmpty(path, Stage.REPLICA, times.leader(), times.ranNanos());
-        Span.addIfNotEmpty(path, Stage.MAJORITY, times.leader(), times.majorityNanos());
-        if (!times.rounds().isEmpty()) {
-            path.addAll(times.rounds());
+                path,
+                Stage.COORDINATOR_QUEUE,
+                metering.self(),
+                Math.max(0, latencyNanos - served.nanos() - served.linkNanos()));
+        Span.addIfNotEmpty(path, Stage.LINK, served.leader(), served.linkNanos());
+        Span.addIfNotEmpty(path, Stage.REPLICA_QUEUE, served.leader(), served.queuedNanos());
+        Span.addIfNotEmpty(path, Stage.REPLICA, served.leader(), served.ranNanos());
+        Span.addIfNotEmpty(path, Stage.MAJORITY, served.leader(), served.majorityNanos());
+        if (!served.rounds().isEmpty()) {
+            path.addAll(served.rounds());
         }
-        return isReplicated ? path : withoutQuorumWaits(path, times.leader());
+        return metering.isReplicated() ? path : withoutQuorumWaits(path, served.leader());
     }
 
     /// A single replica waits only for its own disk, which is processing and not network time.

@@ -21,14 +21,15 @@ public final class CommandStatistics {
 
     private final Map<String, Counters> byName = new ConcurrentHashMap<>();
 
-    /// Records that a command was executed.
+    /// Records that a command was executed `count` times.
     ///
-    /// @param hasFailed whether its reply is an error
-    public void recordExecution(String name, long nanos, boolean hasFailed) {
+    /// @param nanos the duration of each execution
+    /// @param failures how many of the replies are errors
+    public void recordExecutions(String name, long nanos, int count, int failures) {
         Counters counters = countersFor(name);
-        counters.calls.record(nanos);
-        if (hasFailed) {
-            counters.failed.increment();
+        counters.calls.record(nanos, count);
+        if (failures > 0) {
+            counters.failed.add(failures);
         }
     }
 

@@ -17,9 +17,9 @@ final class DurationHistogram {
     private final AtomicLongArray buckets = new AtomicLongArray(bucketOf(NANOS_MAX) + 1);
     private final LongAdder sumNanos = new LongAdder();
 
-    void record(long durationNanos) {
-        buckets.incrementAndGet(bucketOf(Math.clamp(durationNanos, 0, NANOS_MAX)));
-        sumNanos.add(durationNanos);
+    void record(long durationNanos, int count) {
+        buckets.addAndGet(bucketOf(Math.clamp(durationNanos, 0, NANOS_MAX)), count);
+        sumNanos.add(durationNanos * count);
     }
 
     /// Returns the bucket of a duration. Values below 32 have a bucket each. A larger value is shifted right until

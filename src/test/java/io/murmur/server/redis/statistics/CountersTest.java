@@ -11,7 +11,7 @@ final class CountersTest {
     void overstatesPercentilesByASixteenthAtMost() {
         for (long nanos = 0; nanos < 1L << 40; nanos += 1 + nanos / 7) {
             DurationHistogram durations = new DurationHistogram();
-            durations.record(nanos);
+            durations.record(nanos, 1);
             long shown = durations.percentileNanos(0.5);
             assertTrue(shown >= nanos && shown <= nanos + nanos / 16, nanos + " is shown as " + shown);
         }
@@ -21,9 +21,9 @@ final class CountersTest {
     void findsRareSlowCall() {
         DurationHistogram durations = new DurationHistogram();
         for (int i = 0; i < 99; i++) {
-            durations.record(10);
+            durations.record(10, 1);
         }
-        durations.record(Long.MAX_VALUE / 2);
+        durations.record(Long.MAX_VALUE / 2, 1);
         assertEquals(10, durations.percentileNanos(0.99));
         assertEquals((1L << 40) - 1, durations.percentileNanos(0.999));
         assertEquals(100, durations.count());
