@@ -216,13 +216,22 @@ public final class Shard implements AutoCloseable {
 
     /// Passes consecutive requests of one connection to the group's caller, which sends them to the leader or proposer.
     private void callPipeline(GroupId group, CalledGroup calledGroup, List<GroupRequest> pipeline, int timeoutMillis) {
-        for (GroupRequest request : pipeline) {
-            if (request.operation() instanceof CrossGroup || disk.refuses(request.operation(), calledGroup.voters())) {
-                forward(group, request, timeoutMillis);
-            } else {
-                thread.guard(() -> calledGroup.call(request, timeoutMillis));
+        int start = 0;
+        for (int end = 0; end <= pipeline.size(); end++) {
+            if (end < pipeline.size() && !needsChecks(pipeline.get(end), calledGroup)) {
+                continue;
             }
+            List<GroupRequest> unchecked = pipeline.subList(start, end);
+            thread.guard(() -> calledGroup.callPipeline(unchecked, timeoutMillis));
+            if (end < pipeline.size()) {
+                forward(group, pipeline.get(end), timeoutMillis);
+            }
+            start = end + 1;
         }
+    }
+
+    private boolean needsChecks(GroupRequest request, CalledGroup calledGroup) {
+        return request.operation() instanceof CrossGroup || disk.refuses(request.operation(), calledGroup.voters());
     }
 
     /// Checks a single request, and passes it to the group's caller. A request with keys in several groups goes to the

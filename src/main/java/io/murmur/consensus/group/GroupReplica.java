@@ -1,5 +1,6 @@
 package io.murmur.consensus.group;
 
+import io.murmur.capacity.Room;
 import io.murmur.capacity.Usage;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.caller.ReadRun;
@@ -34,12 +35,12 @@ import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -487,6 +488,16 @@ public final class GroupReplica {
         return raft.isLeader()
                 ? leaderTerm != null && leaderTerm.executeRun(run, step)
                 : local.executeRun(run, step.now(), step::runningNanos);
+    }
+
+    /// See `CallerStep.mayCombineWrites`. This replica's disk stands for that of the leader.
+    public boolean mayCombineWrites() {
+        CommandEnvironment environment = settings.environment();
+        return !environment.commitsAcrossGroups()
+                && environment.feed() == null
+                && environment.capacity().limitedDatabases() == 0
+                && environment.diskRoom() == Room.FREE
+                && !rows.hasWaitedForDisk();
     }
 
     /// Handles a caller's report that the leader has been silent. Probes the leader or starts an election, and

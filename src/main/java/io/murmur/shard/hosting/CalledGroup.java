@@ -75,6 +75,11 @@ public final class CalledGroup implements CallerStep, Ticking {
         caller.submit(call, timeoutMillis, this);
     }
 
+    /// See [Requester#submitPipeline].
+    public void callPipeline(List<GroupRequest> pipeline, int timeoutMillis) {
+        caller.submitPipeline(pipeline, timeoutMillis, this);
+    }
+
     /// See [Requester#submitReads].
     public void callReads(List<GroupRequest> reads, int timeoutMillis) {
         caller.submitReads(reads, timeoutMillis, this);
@@ -149,6 +154,12 @@ public final class CalledGroup implements CallerStep, Ticking {
             batch.recordShortTurn();
         }
         return isExecuted;
+    }
+
+    @Override
+    public boolean mayCombineWrites() {
+        HostedGroup replica = localReplica.get();
+        return replica != null && replica.mayCombineWrites();
     }
 
     @Override

@@ -198,6 +198,11 @@ public interface HostedGroup {
         return false;
     }
 
+    /// See `CallerStep.mayCombineWrites`.
+    default boolean mayCombineWrites() {
+        return false;
+    }
+
     /// See `CallerStep.witness`.
     default @Nullable Witness witness() {
         return null;

@@ -186,6 +186,11 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
+    public boolean mayCombineWrites() {
+        return replica.mayCombineWrites();
+    }
+
+    @Override
     public @Nullable Witness witness() {
         return replica.witness();
     }

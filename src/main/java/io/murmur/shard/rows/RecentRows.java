@@ -68,6 +68,9 @@ public final class RecentRows implements Rows {
     /// The number of completed checkpoints. A page that was read before a checkpoint ended may lack the changes of
     /// that checkpoint.
     private int checkpointCount;
+
+    /// The number of checkpoints at which the last wait for a row is no longer recent.
+    private int waitedUntilCheckpoint;
     /// A lower bound for the expiry times of all rows.
     private ExpiryMark earliestExpiry = ExpiryMark.at(0);
 
@@ -128,6 +131,11 @@ public final class RecentRows implements Rows {
         cache.prefetch(owner, keys);
     }
 
+    @Override
+    public boolean hasWaitedForDisk() {
+        return checkpointCount < waitedUntilCheckpoint;
+    }
+
     private boolean hasRecentChange(Key key) {
         return changed.search(key) != RowCache.NONE || writing.search(key) != RowCache.NONE;
     }
@@ -173,6 +181,7 @@ public final class RecentRows implements Rows {
         // A row that was just loaded is missing if its reader has dropped it, or if its read has failed. Read it here,
         // or it would be loaded forever. If `loadedKeys` is full, that may be true of any key.
         if (!mayBlock && !stored.areReadsFast() && !loadedKeys.contains(key) && loadedKeys.size() < LOADED_KEYS_MAX) {
+            waitedUntilCheckpoint = checkpointCount + 2;
             throw new RowOnDisk(WantedRows.of(key));
         }
         Row row = stored.find(group, key);

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Clients of a [ShardSimulation] that send pipelines of reads, which the local leader or follower executes as runs.
-/// Some pipelines follow an increment or are followed by one, without waiting for replies. Other runs have one read
-/// of the client, and one of each of several new connections.
+/// Some pipelines follow increments or are followed by them, without waiting for replies. The caller combines the
+/// increments of one pipeline. Other runs have one read of the client, and one of each of several new connections.
 ///
 /// [SessionChecker] judges the replies. Each connection counts as a session, and each read has the smallest possible
 /// bound, so it must see everything that any client had seen before it began.
@@ -28,6 +28,7 @@ final class ReadRunWorkload {
     static final String RUNS = "pipelines that a local replica executed at once";
 
     private static final int PIPELINE_READS = 4;
+    private static final int PIPELINE_INCREMENTS_MAX = 3;
     private static final int TIMEOUT_MILLIS = 1_000;
     private static final long BOUND_NANOS = 1;
     private static final long PAUSE_NANOS_MAX = 100 * World.MILLI;
@@ -147,8 +148,9 @@ final class ReadRunWorkload {
                 return;
             }
             List<GroupRequest> pipeline = new ArrayList<>();
-            boolean isShared = random.nextBoolean();
-            for (int i = 0; i < (isIncrement ? 1 : PIPELINE_READS); i++) {
+            boolean isShared = !isIncrement && random.nextBoolean();
+            int length = isIncrement ? 1 + random.nextInt(PIPELINE_INCREMENTS_MAX) : PIPELINE_READS;
+            for (int i = 0; i < length; i++) {
                 boolean isOwn = i == 0 || !isShared;
                 pipeline.add(newRequest(
                         isIncrement,

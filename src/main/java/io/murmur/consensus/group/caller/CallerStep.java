@@ -47,7 +47,7 @@ public interface CallerStep {
     /// Delivers the reply to the client's request with this id.
     void answer(long id, Reply reply, Served served);
 
-    /// Delivers the replies of a run, which share their times.
+    /// Delivers the replies of a run or of combined writes, which share their times.
     default void answerAll(List<GroupRequest> requests, List<Reply> replies, Served served) {
         for (int i = 0; i < requests.size(); i++) {
             answer(requests.get(i).id(), replies.get(i), served);
@@ -87,6 +87,13 @@ public interface CallerStep {
     ///
     /// @return whether the run has been executed
     default boolean executeLocally(ReadRun run) {
+        return false;
+    }
+
+    /// Returns whether a transaction of short writes has the same results as its commands, as far as this node
+    /// knows. That is not so with locks, a change feed, a size limit or full disks. On a slow disk, a transaction
+    /// would also wait for its rows one after the other.
+    default boolean mayCombineWrites() {
         return false;
     }
 

@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 /// resent too. Any replies that these later commands already have are discarded, because they may have been executed
 /// before the resent command.
 ///
-/// Short reads that arrive together need no numbers if this node has a replica, see [ReadRuns].
+/// Short reads that arrive together need no numbers if this node has a replica, see [ReadRuns]. Short
+/// writes of one connection share a number, see [CombinedCommands].
 ///
 /// ## Timeouts
 ///
@@ -128,6 +129,7 @@ public final class GroupCaller implements Requester {
 
     private final LookupTable<Long, OpenCommand> lastOfConnection = new LookupTable<>();
     private final BlockedCalls blockedCalls;
+    private final CombinedCommands combined = new CombinedCommands();
     private final ReadRuns readRuns =
             new ReadRuns((request, timeoutMillis, run, step) -> open(request, null, timeoutMillis, run, step));
 
@@ -202,6 +204,15 @@ public final class GroupCaller implements Requester {
             blockedCalls.begin(request, timeoutMillis, step);
         } else {
             begin(request, null, timeoutMillis, step);
+        }
+    }
+
+    @Override
+    public void submitPipeline(List<GroupRequest> pipeline, int timeoutMillis, CallerStep step) {
+        if (pipeline.size() > 1 && step.mayCombineWrites()) {
+            combined.combine(pipeline, request -> submit(request, timeoutMillis, step));
+        } else {
+            Requester.super.submitPipeline(pipeline, timeoutMillis, step);
         }
     }
 
@@ -502,7 +513,7 @@ public final class GroupCaller implements Requester {
             } else if (ReadRuns.asksForReadIndex(command.request)) {
                 readRuns.onReadIndex(command.request, command.reply, command.served, step);
             } else if (command.request.id() != RELEASE.id()) {
-                step.answer(command.request.id(), command.reply, command.served);
+                combined.answer(command.request.id(), command.reply, command.served, step);
             }
             command = next;
         }
@@ -627,7 +638,7 @@ public final class GroupCaller implements Requester {
             boolean mayHaveRun = command.mayHaveRun || command.isSent;
             // The abandoned command may still be in flight. Logging the next commands makes the leader reject it.
             mustLogThrough = mayHaveRun ? openCommands.nextNumber() - 1 : mustLogThrough;
-            step.giveUp(command.request.id(), mayHaveRun);
+            combined.giveUp(command.request.id(), mayHaveRun, step);
         }
         return remove(command);
     }

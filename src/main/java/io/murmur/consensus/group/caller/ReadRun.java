@@ -77,7 +77,7 @@ public final class ReadRun {
         this.replies = new Reply[requests.size()];
     }
 
-    private static NameTable<Boolean> tableOf(List<String> names) {
+    static NameTable<Boolean> tableOf(List<String> names) {
         NameTable<Boolean> table = new NameTable<>(names.size());
         names.forEach(name -> table.put(name, true));
         return table;

@@ -18,6 +18,11 @@ public interface Requester {
         reads.forEach(read -> submit(read, timeoutMillis, step));
     }
 
+    /// Sends consecutive requests of one connection. The result is one that a [#submit] for each could have.
+    default void submitPipeline(List<GroupRequest> pipeline, int timeoutMillis, CallerStep step) {
+        pipeline.forEach(request -> submit(request, timeoutMillis, step));
+    }
+
     /// Handles a message from a replica.
     void receive(NodeId from, GroupMessage.ToCaller message, CallerStep step);
 

@@ -66,6 +66,12 @@ public record Served(
         return new Served(leader, leaderNanos, cappedQueuedNanos, cappedRanNanos, networkNanos, cappedRounds, logIndex);
     }
 
+    /// Returns the times for one of `count` commands that were executed together.
+    Served ofOneIn(int count) {
+        long ownNanos = ranNanos / count;
+        return new Served(leader, nanos, queuedNanos + ranNanos - ownNanos, ownNanos, linkNanos, rounds, logIndex);
+    }
+
     /// Returns the rounds, shortened from the end so that their sum is at most `nanosMax`.
     private List<Span> roundsWithin(long nanosMax) {
         List<Span> capped = new ArrayList<>(rounds.size());

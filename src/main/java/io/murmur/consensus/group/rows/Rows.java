@@ -19,6 +19,11 @@ public interface Rows {
     /// Announces that the rows of these keys will be used at once. This only affects speed.
     default void prefetch(Collection<Key> keys) {}
 
+    /// Returns whether a command has recently had to wait for its row, because the disk is slow.
+    default boolean hasWaitedForDisk() {
+        return false;
+    }
+
     /// Returns the row of a key, or null if there is none.
     @Nullable
     Row find(Key key);

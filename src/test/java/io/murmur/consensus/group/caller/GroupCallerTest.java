@@ -16,7 +16,10 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +34,8 @@ final class GroupCallerTest implements CallerStep {
 
     private final Departure departure = new Departure();
     private final List<Served> served = new ArrayList<>();
+    private final Map<Long, Reply> replies = new HashMap<>();
+    private final List<Long> givenUp = new ArrayList<>();
     private long nanos;
 
     @Test
@@ -81,6 +86,76 @@ final class GroupCallerTest implements CallerStep {
         assertEquals(List.of(1L, 2L), sentToNew);
     }
 
+    private void submitPipeline(String... commands) {
+        List<GroupRequest> pipeline = new ArrayList<>();
+        for (String command : commands) {
+            Request request = Request.of(command.split(" ", -1));
+            pipeline.add(new GroupRequest(pipeline.size() + 1, 7, 0, new GroupOperation.Command(request)));
+        }
+        caller.submitPipeline(pipeline, 5_000, this);
+    }
+
+    private void reply(long number, Reply reply) {
+        caller.receive(
+                OLD, new GroupMessage.Answered(new GroupMessage.AttemptId(self, number, 1), reply, 30, 10, 8), this);
+    }
+
+    @Test
+    void combinesConsecutiveShortWritesAndSplitsTheirReply() {
+        submitPipeline("SET a 1", "INCR a", "SET a 3 GET", "GET a", "INCR a");
+        departure.markSent(0);
+        nanos = 50_000;
+        reply(1, new Reply.Array(List.of(Replies.OK, new Reply.Int(2))));
+        for (long number = 2; number <= 4; number++) {
+            reply(number, new Reply.Int(-number));
+        }
+
+        assertEquals(
+                Map.of(
+                        1L,
+                        Replies.OK,
+                        2L,
+                        new Reply.Int(2),
+                        3L,
+                        new Reply.Int(-2),
+                        4L,
+                        new Reply.Int(-3),
+                        5L,
+                        new Reply.Int(-4)),
+                replies);
+        assertEquals(4_000, served.getFirst().ranNanos());
+    }
+
+    @Test
+    void passesAnErrorOfCombinedWritesToEachOfThem() {
+        submitPipeline("SET a 1", "SET b 1");
+        Reply refusal = new Reply.Failure("OOM", "full");
+        reply(1, refusal);
+
+        assertEquals(Map.of(1L, refusal, 2L, refusal), replies);
+    }
+
+    @Test
+    void givesUpAllCombinedWritesAfterATimeout() {
+        submitPipeline(
+                Collections.nCopies(CombinedCommands.COMMANDS_MAX + 2, "INCR a").toArray(String[]::new));
+        for (int tick = 0; tick < 600; tick++) {
+            nanos += 10_000_000;
+            caller.tick(this);
+        }
+
+        assertEquals(
+                LongStream.rangeClosed(1, CombinedCommands.COMMANDS_MAX + 2)
+                        .boxed()
+                        .toList(),
+                givenUp);
+    }
+
+    @Override
+    public boolean mayCombineWrites() {
+        return true;
+    }
+
     @Test
     void deliversAnnouncementOfTwoLeadersOnce() {
         assertEquals(500, deliveredOf500(caller));
@@ -118,18 +193,21 @@ final class GroupCallerTest implements CallerStep {
 
     @Override
     public void send(NodeId to, Message message) {
-        if (to.equals(NEW)) {
-            sentToNew.add(((GroupMessage.Submit) message).attemptId().number());
+        if (to.equals(NEW) && message instanceof GroupMessage.Submit submit) {
+            sentToNew.add(submit.attemptId().number());
         }
     }
 
     @Override
     public void answer(long id, Reply reply, Served times) {
         served.add(times);
+        replies.put(id, reply);
     }
 
     @Override
-    public void giveUp(long id, boolean mayHaveRun) {}
+    public void giveUp(long id, boolean mayHaveRun) {
+        givenUp.add(id);
+    }
 
     @Override
     public boolean isAwaited(long id) {
