@@ -10,6 +10,8 @@ import io.murmur.server.redis.fixture.ServerFixture;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that the server executes the requests that a client has sent, no matter how the client ends the connection.
 class StreamEndTest {
@@ -61,18 +63,32 @@ class StreamEndTest {
         }
     }
 
+    /// Lets the server's only event loop handle all events of its sockets.
+    private static void awaitTurnsOfTheLoop(ServerFixture fixture) throws IOException {
+        try (RawClient other = fixture.connect()) {
+            for (int turn = 0; turn < 50; turn++) {
+                assertEquals("PONG", other.ask("PING"));
+            }
+        }
+    }
+
     /// The client closes its socket without reading. The first replies therefore reset the connection while the
     /// server has not yet read all writes. All writes fit into the socket buffers.
-    @Test
-    void readsRemainingRequestsAfterConnectionReset() throws IOException {
-        int writes = 2_000;
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readsRemainingRequestsAfterConnectionReset(boolean resetsAtOnce) throws IOException {
+        int writes = 1_500;
         HeldOperations held = new HeldOperations(ServerFixture.memory());
         try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), held)) {
             try (RawClient client = fixture.connect()) {
                 client.send(writes(writes));
+                await("the first writes", () -> held.waiting() > 0);
+                client.socket().setSoLinger(resetsAtOnce, 0);
             }
-            await("the first writes", () -> held.waiting() > 0);
             for (int i = 0; i < writes; i++) {
+                if (i < 2) {
+                    awaitTurnsOfTheLoop(fixture);
+                }
                 await("write " + i, held::releaseOldest);
             }
             await(

@@ -123,6 +123,9 @@ final class Connection implements Subscriber.Outlet {
     /// Whether the connection is on its way to another event loop. A read that starts meanwhile would keep it on the
     /// old one.
     private boolean isMoving;
+
+    /// Whether the channel is closed, while the session is still open.
+    private boolean isChannelClosed;
     /// The memory of all pending commands, including their outcomes and replies.
     private long heldBytes;
     /// The expected memory of the next outcome: the largest recent outcome, decaying slowly.
@@ -206,6 +209,9 @@ final class Connection implements Subscriber.Outlet {
         } while ((mayReadRequests() && hasRequests()) || mayWriteReplies());
         isAdvancing = false;
         updateAutoRead();
+        if (isChannelClosed && phase == Phase.CLOSING) {
+            end();
+        }
     }
 
     private void processOutcomes() {
@@ -751,7 +757,7 @@ final class Connection implements Subscriber.Outlet {
         if (phase != Phase.CLOSED) {
             dependencies.statistics().evictedConnections().increment();
             LOG.info("Closed the connection of {}: {}", session.remoteAddress(), reason);
-            onChannelClosed();
+            end();
             // Bypass the TLS handler, which would keep the unsent data until the client reads it.
             var _ = context.pipeline().firstContext().close();
         }
@@ -793,8 +799,19 @@ final class Connection implements Subscriber.Outlet {
         advance();
     }
 
-    /// Releases all resources. Called when the channel is closed.
+    /// Called when the channel has closed. With io_uring, a reset closes it even if the commands that the client sent
+    /// before have not run yet. The connection then ends after those.
     void onChannelClosed() {
+        isChannelClosed = true;
+        if (clientHasClosed && isReplying()) {
+            advance();
+        } else {
+            end();
+        }
+    }
+
+    /// Drops all commands and releases all resources. The session ends once the channel is closed too.
+    void end() {
         if (phase != Phase.CLOSED) {
             phase = Phase.CLOSED;
             input.discard();
@@ -809,6 +826,10 @@ final class Connection implements Subscriber.Outlet {
             completions.close();
             budgetShare.release();
             session.onDisconnect();
+        }
+        if (isChannelClosed) {
+            isChannelClosed = false;
+            dependencies.sessions().close(session);
         }
     }
 }

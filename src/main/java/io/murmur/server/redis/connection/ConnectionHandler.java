@@ -142,7 +142,6 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         Connection current = connection;
         if (current != null) {
             current.onChannelClosed();
-            dependencies.sessions().close(current.session());
         }
     }
 
@@ -154,7 +153,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
             LOG.debug("Lost the connection of {}", ctx.channel().remoteAddress(), cause);
         } else {
             LOG.error("Closed the connection of {}", ctx.channel().remoteAddress(), cause);
-            var _ = ctx.close();
+            closeAtOnce(ctx);
         }
     }
 
@@ -163,9 +162,16 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         isKilled = true;
         ChannelHandlerContext current = context;
         if (current != null) {
-            new ConnectionLoop(current.channel()).run(() -> {
-                var _ = current.close();
-            });
+            new ConnectionLoop(current.channel()).run(() -> closeAtOnce(current));
+        }
+    }
+
+    private void closeAtOnce(ChannelHandlerContext ctx) {
+        var _ = ctx.close();
+        // Otherwise the commands of a client that has disconnected would go on.
+        Connection current = connection;
+        if (current != null) {
+            new ConnectionLoop(ctx.channel()).execute(current::end);
         }
     }
 
@@ -194,7 +200,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     @Override
     public CompletionStage<?> moveToSubscribers() {
         Channel channel = Objects.requireNonNull(context).channel();
-        channel.config().setOption(ChannelOption.SO_SNDBUF, SUBSCRIBER_SEND_BYTES);
+        if (channel.isOpen()) {
+            channel.config().setOption(ChannelOption.SO_SNDBUF, SUBSCRIBER_SEND_BYTES);
+        }
         return Objects.requireNonNull(connection)
                 .moveTo(dependencies.subscriberLoops().next());
     }
