@@ -282,7 +282,7 @@ public final class ConsensusGroups implements AutoCloseable {
                         new LookupCommands(table),
                         dependencies.keys(),
                         dependencies.capacities()),
-                ShardLoop.of(loop),
+                ShardLoop.of(loop, thread.driver().defersWrites()),
                 checkpointer,
                 readers,
                 new AdaptiveLogWriter(logSyncExecutor, System::nanoTime),

@@ -141,7 +141,7 @@ final class BatchLoop {
             finishBatch();
         } else if (previousState == State.READING_AGAIN) {
             state = State.SYNCING;
-            loop.execute(() -> thread.guard(this::sync));
+            loop.executeAfterSending(() -> thread.guard(this::sync));
         } else {
             runBatchAfterReading(State.READING_AGAIN);
         }

@@ -271,7 +271,7 @@ public final class ThreeShards implements AutoCloseable {
     }
 
     private ShardLoop loopOf(Node node) {
-        ShardLoop real = ShardLoop.of(node.loop);
+        ShardLoop real = ShardLoop.of(node.loop, false);
         return new ShardLoop() {
             @Override
             public void execute(Runnable task) {

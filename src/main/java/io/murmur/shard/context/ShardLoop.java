@@ -11,12 +11,28 @@ public interface ShardLoop extends Executor {
     /// if the delay is 0.
     void schedule(Runnable task, long millis);
 
+    /// Runs a task after those that are queued, and after their frames and replies have left.
+    default void executeAfterSending(Runnable task) {
+        execute(task);
+    }
+
     /// Returns the monotonic time. May be called from any thread.
     long nanos();
 
     /// Returns a loop that runs on a real thread and uses the system clock.
-    static ShardLoop of(ScheduledExecutorService thread) {
+    ///
+    /// @param defersWrites whether bytes leave only at the end of the loop's turn
+    static ShardLoop of(ScheduledExecutorService thread, boolean defersWrites) {
         return new ShardLoop() {
+            @Override
+            public void executeAfterSending(Runnable task) {
+                if (defersWrites) {
+                    schedule(task, 0);
+                } else {
+                    execute(task);
+                }
+            }
+
             @Override
             public void execute(Runnable task) {
                 thread.execute(task);

@@ -16,6 +16,9 @@ import io.netty.channel.uring.IoUringIoHandler;
 import io.netty.channel.uring.IoUringServerSocketChannel;
 import io.netty.channel.uring.IoUringSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import jdk.net.ExtendedSocketOptions;
@@ -39,15 +42,36 @@ public enum SocketDriver {
 
     private static final Pattern KERNEL = Pattern.compile("([1-9]\\d{0,3})\\.(\\d{1,4}).*");
 
+    /// The usual limit of locked memory. The ring of each loop needs about 80 KiB of it.
+    private static final long LOCKED_BYTES_MIN = 8 << 20;
+
+    private static final Pattern LOCKED_BYTES = Pattern.compile("Max locked memory +(\\d{1,18}) ");
+
     /// Returns io_uring if it is allowed and works here. Most containers forbid its system calls.
     public static SocketDriver choose(boolean allowsIoUring) {
         if (!allowsIoUring || !isRecentLinux(System.getProperty("os.name"), System.getProperty("os.version"))) {
+            return NIO;
+        } else if (!mayLockRings(readLimits())) {
+            LOG.debug("Sockets use NIO, because the limit of locked memory is too low for io_uring");
             return NIO;
         } else if (!IoUring.isAvailable()) {
             LOG.debug("Sockets use NIO, because io_uring is not available", IoUring.unavailabilityCause());
             return NIO;
         }
         return IO_URING;
+    }
+
+    private static String readLimits() {
+        try {
+            return Files.readString(Path.of("/proc/self/limits"));
+        } catch (IOException _) {
+            return "";
+        }
+    }
+
+    static boolean mayLockRings(String processLimits) {
+        Matcher limit = LOCKED_BYTES.matcher(processLimits);
+        return !limit.find() || Long.parseLong(limit.group(1)) >= LOCKED_BYTES_MIN;
     }
 
     static boolean isRecentLinux(String system, String release) {
@@ -60,12 +84,23 @@ public enum SocketDriver {
                 || (major == KERNEL_MAJOR_MIN && Integer.parseInt(numbers.group(2)) >= KERNEL_MINOR_MIN);
     }
 
+    /// Returns whether flushed bytes leave only at the end of the loop's turn.
+    public boolean defersWrites() {
+        return this == IO_URING;
+    }
+
     /// Creates a group of event loops. Each thread starts only when it gets its first task.
-    public EventLoopGroup newLoops(String name, int threads) {
-        return new MultiThreadIoEventLoopGroup(
-                threads,
-                new DefaultThreadFactory(name),
-                this == IO_URING ? IoUringIoHandler.newFactory() : NioIoHandler.newFactory());
+    public EventLoopGroup newLoops(String name, int threads) throws IOException {
+        try {
+            return new MultiThreadIoEventLoopGroup(
+                    threads,
+                    new DefaultThreadFactory(name),
+                    this == IO_URING ? IoUringIoHandler.newFactory() : NioIoHandler.newFactory());
+        } catch (IllegalStateException failure) {
+            String remedy = this == IO_URING ? "; raise `ulimit -l`, or set murmur.node.io-uring = off" : "";
+            throw new IOException(
+                    "the threads " + name + " cannot be created: " + failure.getCause() + remedy, failure);
+        }
     }
 
     public Class<? extends ServerChannel> listenerType() {

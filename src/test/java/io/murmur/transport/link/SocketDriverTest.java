@@ -23,6 +23,13 @@ final class SocketDriverTest {
         assertEquals(isRecent, SocketDriver.isRecentLinux(system, release));
     }
 
+    @ParameterizedTest
+    @CsvSource({"65536, false", "8388608, true", "unlimited, true"})
+    void needsTheUsualLimitOfLockedMemory(String limit, boolean suffices) {
+        String limits = "Max open files  1024  4096  files\nMax locked memory   %s   unlimited   bytes\n";
+        assertEquals(suffices, SocketDriver.mayLockRings(limits.replace("%s", limit)));
+    }
+
     @Test
     void usesNioIfIoUringIsNotAllowed() {
         assertEquals(SocketDriver.NIO, SocketDriver.choose(false));
