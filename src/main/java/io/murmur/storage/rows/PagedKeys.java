@@ -21,6 +21,9 @@ final class PagedKeys {
     /// The number of keys that may still be added before the filter is rebuilt.
     private long remainingAdditions;
 
+    /// Whether any key was ever added. If not, a lookup need not wait for the memory of the filter.
+    private volatile boolean isUsed;
+
     PagedKeys(RocksDB rocks) {
         this.rocks = rocks;
         build();
@@ -55,10 +58,11 @@ final class PagedKeys {
 
     boolean mayContain(Key key) {
         AtomicLongArray current = bits;
-        return isSet(current, firstBitOf(key.hash())) && isSet(current, secondBitOf(key.hash()));
+        return isUsed && isSet(current, firstBitOf(key.hash())) && isSet(current, secondBitOf(key.hash()));
     }
 
-    private static void setBits(AtomicLongArray bits, long hash) {
+    private void setBits(AtomicLongArray bits, long hash) {
+        isUsed = true;
         for (int bit : new int[] {firstBitOf(hash), secondBitOf(hash)}) {
             // Java takes the shift distance modulo 64, so `1L << bit` selects the bit within its word.
             bits.set(bit / Long.SIZE, bits.get(bit / Long.SIZE) | (1L << bit));

@@ -246,7 +246,8 @@ final class NewestState {
     /// Returns the newest item of a key, and makes the running command depend on it.
     @Nullable
     Item read(Key key, boolean readsDisk) {
-        UncommittedItem latest = uncommittedItems.get(key);
+        // The empty map keeps its large table, so a lookup would miss the processor's cache.
+        UncommittedItem latest = uncommittedItems.isEmpty() ? null : uncommittedItems.get(key);
         if (latest != null) {
             dependOn(latest.index());
             return latest.item();
