@@ -307,7 +307,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         runs.flush(turn, now);
         long resendMillis = ackTimes.resendTimeoutMillis();
         requests.sweep(now, entry -> {
-            RequestMachine request = entry instanceof RunKey key && runs.mustLeave(key, targets, resendMillis, now)
+            RequestMachine request = entry instanceof RunKey key && !runs.tryToRest(key, targets, resendMillis, now)
                     ? leaveRun(key, now)
                     : entry;
             if (request instanceof RunKey) {

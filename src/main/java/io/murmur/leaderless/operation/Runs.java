@@ -359,20 +359,20 @@ final class Runs {
         }
     }
 
-    /// Returns whether a key must leave its run, because it has waited too long or its replicas have changed.
-    /// Otherwise the key [rests][RequestTable#rest] until it could be late.
+    /// Lets a key [rest][RequestTable#rest] until it could be late. Returns false if it must leave its run instead,
+    /// because it has waited too long or its replicas have changed.
     ///
     /// @param resendMillis how long a write waits for a replica
-    boolean mustLeave(RunKey key, Targets targets, long resendMillis, Now now) {
+    boolean tryToRest(RunKey key, Targets targets, long resendMillis, Now now) {
         RunPlan plan = key.plan();
         long millis = plan.read() == null
                 ? Math.max(resendMillis, limits.resendMillis() + plan.allowanceMillis())
                 : limits.hedgeMillis() + plan.allowanceMillis();
         long lateNanos = key.lateNanos(millis);
         if (now.hasReached(lateNanos) || !plan.holdsIn(targets)) {
-            return true;
+            return false;
         }
         requests.rest(key.correlation(), lateNanos);
-        return false;
+        return true;
     }
 }

@@ -105,6 +105,20 @@ final class TablesTest {
         }
     }
 
+    @Test
+    void doesNotTakeAKeyInADamagedTableForAbsent() throws IOException {
+        try (OpenTables tables = open(Safeguards.ALL)) {
+            put(tables, key(1, 1), 100);
+            tables.tables().checkpoint();
+            tables.crash();
+            damageTables();
+
+            assertFalse(tables.cache().isKnownAbsent(key(1, 1)));
+            assertThrows(StorageFailure.class, () -> tables.cache().get(Family.OBJECTS, key(1, 1), ReadMode.OFTEN));
+            assertFalse(tables.cache().isKnownAbsent(key(1, 1)));
+        }
+    }
+
     private static void changeRandomRows(
             WriteOperations operations, Map<Family, NavigableMap<byte[], byte[]>> model, Random random) {
         // The largest values take several records, and make the checkpoint write a file.

@@ -76,8 +76,11 @@ public final class JournalRecord {
                         ReplicaEvent.Purged _ -> {}
                 case ReplicaEvent.WriterRenewed renewed -> addIfAbsent(actors, renewed.writer());
                 case ReplicaEvent.GapVoided gap -> addIfAbsent(actors, gap.actor());
-                case ReplicaEvent.ObjectChanged changed ->
-                    changed.applied().forEach(dot -> addIfAbsent(actors, dot.actor()));
+                case ReplicaEvent.ObjectChanged changed -> {
+                    for (int i = 0; i < changed.applied().size(); i++) {
+                        addIfAbsent(actors, changed.applied().get(i).actor());
+                    }
+                }
             }
         }
         return actors;
