@@ -42,6 +42,6 @@ EXPOSE 7355 7378 7379 7380
 ENTRYPOINT ["/opt/java/bin/java", \
     "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", \
     "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", \
-    "-XX:InlineSmallCode=1000", "-XX:MaxInlineLevel=9", "-XX:SweeperThreshold=50", \
+    "-XX:InlineSmallCode=1000", "-XX:MaxInlineLevel=9", "-XX:FreqInlineSize=80", "-XX:SweeperThreshold=50", \
     "-XX:InitialRAMPercentage=50", "-XX:MaxRAMPercentage=50", \
     "-jar", "/opt/murmur/lib/murmur.jar"]

@@ -66,7 +66,8 @@ final class LauncherTest {
         assertEquals(
                 "[--enable-native-access=ALL-UNNAMED][--sun-misc-unsafe-memory-access=allow]"
                         + "[-XX:+ExitOnOutOfMemoryError][-XX:OnOutOfMemoryError=kill -9 %p]"
-                        + "[-XX:InlineSmallCode=1000][-XX:MaxInlineLevel=9][-XX:SweeperThreshold=50]"
+                        + "[-XX:InlineSmallCode=1000][-XX:MaxInlineLevel=9][-XX:FreqInlineSize=80]"
+                        + "[-XX:SweeperThreshold=50]"
                         + "[-Xms192m][-Xmx768m][-XX:+UseSerialGC]"
                         + "[-XX:+UseCompactObjectHeaders]"
                         + "[-jar][" + home.toRealPath().resolve("target/murmur.jar") + "][set][a key][]",
