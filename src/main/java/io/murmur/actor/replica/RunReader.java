@@ -22,6 +22,9 @@ final class RunReader {
     private final ReplicaStatistics statistics;
     private final Predicate<ReplicaRequest.Query> mayServe;
 
+    /// Looking for the proof that a key is absent costs a third of reading it, and is wasted if the key is on disk.
+    private final Shortcut absences = new Shortcut();
+
     RunReader(
             ObjectLoader objects,
             ElementReader elements,
@@ -70,7 +73,7 @@ final class RunReader {
 
     private boolean hasDigest(int partition, Key key, long digest) {
         if (digest == ObjectDigest.ABSENT.content()) {
-            return objects.isKnownAbsent(partition, key);
+            return isKnownAbsent(partition, key);
         }
         byte[] row = objects.cachedRow(partition, key);
         return row != null && ObjectDigest.contentOf(row) == digest;
@@ -78,6 +81,10 @@ final class RunReader {
 
     private @Nullable StoredObject load(int partition, Key key) {
         StoredObject cached = objects.loadCached(partition, key);
-        return cached == null && objects.isKnownAbsent(partition, key) ? StoredObject.ABSENT : cached;
+        return cached == null && isKnownAbsent(partition, key) ? StoredObject.ABSENT : cached;
+    }
+
+    private boolean isKnownAbsent(int partition, Key key) {
+        return absences.tryIfPromising(() -> objects.isKnownAbsent(partition, key));
     }
 }
