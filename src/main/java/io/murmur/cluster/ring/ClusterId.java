@@ -42,6 +42,17 @@ public record ClusterId(long high, long low) {
         return new ClusterId(in.i64(), in.i64());
     }
 
+    /// Implemented by hand, because the generated method is slow until the JVM has compiled all its parts.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ClusterId that && high == that.high && low == that.low;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(high) + Long.hashCode(low);
+    }
+
     @Override
     public String toString() {
         return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);

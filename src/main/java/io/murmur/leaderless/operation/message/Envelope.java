@@ -13,5 +13,20 @@ public record Envelope(Peer sender, Peer target, Message message) {
     /// @param incarnation identifies the history of the node's data directory, see
     ///     [io.murmur.leaderless.version.ActorId]
     /// @param boot a random number that changes with each start of the process
-    public record Peer(NodeId node, long incarnation, long boot) {}
+    public record Peer(NodeId node, long incarnation, long boot) {
+
+        /// Implemented by hand, because the generated method is slow until the JVM has compiled all its parts.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Peer that
+                    && boot == that.boot
+                    && incarnation == that.incarnation
+                    && node.equals(that.node);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (31 * node.hashCode() + Long.hashCode(incarnation)) + Long.hashCode(boot);
+        }
+    }
 }
