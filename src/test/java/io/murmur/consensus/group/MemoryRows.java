@@ -33,6 +33,11 @@ public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) i
     }
 
     @Override
+    public boolean hasWaitedForDisk() {
+        return rows.keySet().stream().anyMatch(isOnDisk);
+    }
+
+    @Override
     public @Nullable Row findIfCached(Key key) {
         return isOnDisk.test(key) ? null : find(key);
     }

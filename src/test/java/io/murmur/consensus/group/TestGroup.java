@@ -1,6 +1,7 @@
 package io.murmur.consensus.group;
 
 import io.murmur.capacity.NamespaceCapacity;
+import io.murmur.capacity.Room;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.leader.GroupSettings;
@@ -82,6 +83,8 @@ public final class TestGroup implements GroupStep {
     long roundTripNanos;
     boolean hasQuorumShortcuts = true;
     boolean hasReadIndex = true;
+    boolean commitsAcrossGroups;
+    Room diskRoom = Room.FREE;
 
     @Nullable
     FeedSettings feed;
@@ -100,6 +103,16 @@ public final class TestGroup implements GroupStep {
         @Override
         public boolean isReserved(Key key) {
             return key.equals(Key.of("reserved"));
+        }
+
+        @Override
+        public boolean commitsAcrossGroups() {
+            return commitsAcrossGroups;
+        }
+
+        @Override
+        public Room diskRoom() {
+            return diskRoom;
         }
 
         @Override
@@ -243,6 +256,10 @@ public final class TestGroup implements GroupStep {
     @Nullable
     Witness witness() {
         return replica.witness();
+    }
+
+    boolean mayCombineWrites() {
+        return replica.mayCombineWrites();
     }
 
     boolean hasSentTo(TestGroup other) {
