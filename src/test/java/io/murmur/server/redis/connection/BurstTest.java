@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,42 @@ final class BurstTest {
                 }
             }
             assertEquals(countsOf(slow), countsOf(fast));
+        }
+    }
+
+    @Test
+    void publishesTheKeyspaceEventsOfSingleCommands() throws IOException {
+        Random random = new Random(1);
+        List<List<String>> commands = Stream.generate(() -> randomPipeline(random, "raft"))
+                .limit(8)
+                .flatMap(List::stream)
+                .toList();
+
+        List<String> expected = eventsOf(commands, 1);
+
+        assertTrue(expected.size() > 50, expected::toString);
+        assertEquals(expected, eventsOf(commands, 64));
+    }
+
+    private List<String> eventsOf(List<List<String>> commands, int depth) throws IOException {
+        try (RaftServer server = start("depth-" + depth);
+                RawClient writer = server.connect();
+                RawClient subscriber = server.connect()) {
+            writer.ask("CONFIG", "SET", "notify-keyspace-events", "EA");
+            subscriber.ask("PSUBSCRIBE", "*");
+            for (List<List<String>> pipeline :
+                    commands.stream().gather(Gatherers.windowFixed(depth)).toList()) {
+                writer.send(pipeline.stream().map(RawClient::command).collect(Collectors.joining()));
+                for (int reply = 0; reply < pipeline.size(); reply++) {
+                    writer.readExact();
+                }
+            }
+            writer.ask("SET", "raft:end", "1");
+            List<String> events = new ArrayList<>();
+            do {
+                events.add(subscriber.read());
+            } while (!events.getLast().contains("raft:end"));
+            return events;
         }
     }
 
