@@ -86,7 +86,7 @@ final class ApplicationsTest {
 
     @Test
     void pipelinesReportWrongValueAndMissingOneUnlessDeletedOrLost() {
-        Pipelines pipelines = new Pipelines();
+        Pipelines pipelines = new Pipelines(Kind.ACTIVE);
         pipelines.open();
         pipelines.acknowledge(LongStream.rangeClosed(1, 301).boxed().toList());
         assertEquals(List.of(1L), pipelines.takeSurplus());

@@ -79,7 +79,7 @@ record OperatorPlan(
         applications.add(new RowCollections(Kind.ACTIVE.key(""), DataType.HASH, ROWS_FACTOR * elements));
         applications.add(new RowCollections(Kind.PASSIVE.key(""), DataType.ZSET, ROWS_FACTOR * elements));
         applications.add(new Caches());
-        applications.add(new Pipelines());
+        Pipelines.KINDS.forEach(kind -> applications.add(new Pipelines(kind)));
         applications.add(new Functions());
         if (hasTransactions) {
             Bank.PROTOCOLS.forEach(protocol -> applications.add(new Bank(protocol)));

@@ -13,18 +13,22 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An application whose clients send pipelines to the `active` namespace, so that the nodes form runs of many keys and
-/// combine the writes of one hash. Each number is written once, to a key and to a field. Until its deletion begins,
-/// both must have that number at every node.
+/// An application whose clients send pipelines to one namespace, so that the nodes form runs of many keys and combine
+/// writes. Each number is written once, to a key and to a field. Until its deletion begins, both must have that number
+/// at every node.
 final class Pipelines implements Application {
+
+    static final List<Kind> KINDS = List.of(Kind.ACTIVE, Kind.TOGETHER);
 
     private static final int PIPELINE_NUMBERS = 8;
 
     /// Enough fields for the hash to have a row for each.
     private static final int KEPT_NUMBERS = 300;
 
-    private static final String HASH = Kind.ACTIVE.key("piped");
+    private record CommandPair(List<String> forKey, List<String> forField) {}
 
+    private final Kind kind;
+    private final String hash;
     private final AtomicLong lastNumber = new AtomicLong();
     private final List<String> violations = new ArrayList<>();
 
@@ -34,9 +38,14 @@ final class Pipelines implements Application {
     private boolean isOpen;
     private long reads;
 
+    Pipelines(Kind kind) {
+        this.kind = kind;
+        hash = kind.key("piped");
+    }
+
     @Override
     public String name() {
-        return "the pipelines in " + Kind.ACTIVE.namespace();
+        return "the pipelines in " + kind.namespace();
     }
 
     @Override
@@ -44,7 +53,7 @@ final class Pipelines implements Application {
         if (isOpen()) {
             write(caller);
             read(caller, choose(random));
-            send(caller, takeSurplus(), Pipelines::deletionsOf);
+            send(caller, takeSurplus(), this::deletionsOf);
         }
     }
 
@@ -60,33 +69,37 @@ final class Pipelines implements Application {
         List<Long> numbers = LongStream.rangeClosed(last - PIPELINE_NUMBERS + 1, last)
                 .boxed()
                 .toList();
-        send(caller, numbers, Pipelines::writesOf);
+        send(caller, numbers, this::writesOf);
         acknowledge(numbers);
     }
 
     private void read(Caller caller, List<Long> numbers) throws IOException {
-        List<@Nullable String> replies = send(caller, numbers, Pipelines::readsOf);
+        List<@Nullable String> replies = send(caller, numbers, this::readsOf);
         for (int index = 0; index < replies.size(); index++) {
-            judge(numbers.get(index / 2), replies.get(index));
+            judge(numbers.get(index % numbers.size()), replies.get(index));
         }
     }
 
+    /// Sends the commands for all keys, and then those for all fields. Only equal commands form a burst.
     private static List<@Nullable String> send(
-            Caller caller, List<Long> numbers, Function<String, Stream<List<String>>> commandsOf) throws IOException {
-        return caller.callAll(
-                numbers.stream().map(Object::toString).flatMap(commandsOf).toList());
+            Caller caller, List<Long> numbers, Function<String, CommandPair> commandsOf) throws IOException {
+        List<CommandPair> pairs =
+                numbers.stream().map(Object::toString).map(commandsOf).toList();
+        return caller.callAll(Stream.concat(
+                        pairs.stream().map(CommandPair::forKey), pairs.stream().map(CommandPair::forField))
+                .toList());
     }
 
-    private static Stream<List<String>> writesOf(String number) {
-        return Stream.of(List.of("SET", HASH + number, number), List.of("HSET", HASH, number, number));
+    private CommandPair writesOf(String number) {
+        return new CommandPair(List.of("SET", hash + number, number), List.of("HSET", hash, number, number));
     }
 
-    private static Stream<List<String>> readsOf(String number) {
-        return Stream.of(List.of("GET", HASH + number), List.of("HGET", HASH, number));
+    private CommandPair readsOf(String number) {
+        return new CommandPair(List.of("GET", hash + number), List.of("HGET", hash, number));
     }
 
-    private static Stream<List<String>> deletionsOf(String number) {
-        return Stream.of(List.of("DEL", HASH + number), List.of("HDEL", HASH, number));
+    private CommandPair deletionsOf(String number) {
+        return new CommandPair(List.of("DEL", hash + number), List.of("HDEL", hash, number));
     }
 
     synchronized void open() {
@@ -127,7 +140,7 @@ final class Pipelines implements Application {
         boolean isLive = live.contains(number);
         reads += isLive ? 1 : 0;
         if (reply == null ? isLive : !reply.equals(Long.toString(number))) {
-            violations.add("a pipeline has read " + reply + " instead of " + number + " in " + HASH + ", at "
+            violations.add("a pipeline has read " + reply + " instead of " + number + " in " + hash + ", at "
                     + OperatorDrill.timeOfDay());
         }
     }
