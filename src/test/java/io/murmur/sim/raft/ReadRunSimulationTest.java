@@ -24,7 +24,7 @@ final class ReadRunSimulationTest {
             Seeds.of(2, 8),
             seed -> ShardSimulation.runWithReadRuns(seed, Safeguards.ALL),
             4,
-            Map.of(ReadRunWorkload.ACCESSES, 6_000L, ReadRunWorkload.RUNS, 120L));
+            Map.of(ReadRunWorkload.ACCESSES, 6_000L, ReadRunWorkload.RUNS, 120L, ReadRunWorkload.COMBINED, 380L));
 
     @Test
     void keepsGuaranteesUnderFaults() {

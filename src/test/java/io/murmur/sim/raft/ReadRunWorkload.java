@@ -26,6 +26,7 @@ import java.util.TreeSet;
 final class ReadRunWorkload {
     static final String ACCESSES = "judged uses of counters";
     static final String RUNS = "pipelines that a local replica executed at once";
+    static final String COMBINED = "pipelines of increments that ran as one transaction";
 
     private static final int PIPELINE_READS = 4;
     private static final int PIPELINE_INCREMENTS_MAX = 3;

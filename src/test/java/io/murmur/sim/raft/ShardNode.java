@@ -10,8 +10,10 @@ import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.consensus.audit.ComparisonSettings;
 import io.murmur.consensus.commit.CommitMeter;
 import io.murmur.consensus.group.caller.CallerSettings;
+import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.paxos.PaxosMeter;
@@ -359,6 +361,14 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     @Override
     public void onReply(long id, Reply reply, Served served) {
         simulation.workloadOf(id).answered(id, reply);
+    }
+
+    @Override
+    public void onReplies(List<GroupRequest> requests, List<Reply> replies, Served served) {
+        if (requests.getFirst().operation() instanceof GroupOperation.Command(var command) && command.is(0, "INCR")) {
+            simulation.verdicts.add(ReadRunWorkload.COMBINED, 1);
+        }
+        ShardClients.super.onReplies(requests, replies, served);
     }
 
     @Override
