@@ -20,9 +20,15 @@ public final class ChildNode {
     private static final int TAIL_BYTES = 8 * 1024;
     private static final int LINES_MAX = 8;
 
-    /// The prefixes of environment variables that would give all nodes the same name and ports. All other variables
-    /// are passed on to every node.
-    private static final List<String> PER_NODE_PREFIXES = List.of("MURMUR_NODE_", "MURMUR_PORTS_", "MURMUR_CLUSTER_");
+    /// The prefixes of environment variables that would give all nodes the same name, directory or ports, or change
+    /// their cluster. All other variables are passed on to every node.
+    private static final List<String> PER_NODE_PREFIXES = List.of(
+            "MURMUR_NODE_NAME",
+            "MURMUR_NODE_HOST",
+            "MURMUR_NODE_BIND",
+            "MURMUR_NODE_DATA",
+            "MURMUR_PORTS_",
+            "MURMUR_CLUSTER_");
 
     private final DevNode node;
     private final Process process;

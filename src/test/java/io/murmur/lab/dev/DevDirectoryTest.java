@@ -192,13 +192,22 @@ final class DevDirectoryTest {
     @Test
     void dropsPerNodeSettingsFromEnvironment() {
         Map<String, String> environment = new TreeMap<>(Map.of(
-                "MURMUR_NODE_NAME", "x",
-                "MURMUR_PORTS_REDIS", "1",
-                "MURMUR_CLUSTER_NODES", "x=y:1",
-                "MURMUR_LOG_LEVEL", "debug",
-                "PATH", "/bin"));
+                "MURMUR_NODE_NAME",
+                "x",
+                "MURMUR_NODE_DATA",
+                "x",
+                "MURMUR_NODE_IO_URING",
+                "off",
+                "MURMUR_PORTS_REDIS",
+                "1",
+                "MURMUR_CLUSTER_NODES",
+                "x=y:1",
+                "MURMUR_LOG_LEVEL",
+                "debug",
+                "PATH",
+                "/bin"));
         ChildNode.removePerNodeVariables(environment);
-        assertEquals(Map.of("MURMUR_LOG_LEVEL", "debug", "PATH", "/bin"), environment);
+        assertEquals(Map.of("MURMUR_NODE_IO_URING", "off", "MURMUR_LOG_LEVEL", "debug", "PATH", "/bin"), environment);
     }
 
     @Test
