@@ -292,6 +292,8 @@ final class NodeActors {
     private void listen(Supplier<FrameIntake> intakeFactory) throws IOException {
         NodeGuardian.start(system, FrameActor.create(intakeFactory.get()), FrameActor.NAME, MEMBERSHIP_DISPATCHER);
         NodePlace place = settings.place();
+        SocketDriver driver = SocketDriver.choose(place.allowsIoUring());
+        LOG.info("Sockets use {}", driver == SocketDriver.IO_URING ? "io_uring" : "Java's NIO");
         FrameLinks frameLinks = FrameLinks.listen(
                 place.bindHost(),
                 place.linkListenPort(),
@@ -299,7 +301,7 @@ final class NodeActors {
                         () -> LINKS_PER_NODE * (addresses.current().addresses().size() + 1),
                         settings.frames().frameBytesMax(),
                         tls,
-                        SocketDriver.choose(place.allowsIoUring())),
+                        driver),
                 () -> intakeFactory.get()::receive);
         boolean isProxied = place.behindProxy().links() != 0;
         // Nodes behind proxies may share a host, so the other nodes cannot be assumed to use the same port as this
