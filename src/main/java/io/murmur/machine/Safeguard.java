@@ -215,6 +215,9 @@ public enum Safeguard {
     /// A replica that lost data drops the keys that the other replicas have purged before it serves again.
     /// Protects: deletes stay deleted.
     DROP_PURGED_AFTER_LOSS,
+    /// A node syncs the writes of its rebuild before it records that the rebuild has ended, whatever the durability of
+    /// the namespace. Protects: deletes stay deleted.
+    SYNC_BEFORE_REBUILD_ENDS,
     /// Events that no replica has are declared void only if their writer's incarnation has ended. Otherwise the new
     /// events of a live writer would be ignored. Protects: availability.
     VOID_NEEDS_ENDED_WRITER,

@@ -176,8 +176,14 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return rebuilding;
     }
 
-    /// Records durably that no data is missing any more.
+    /// Records durably that no data is missing any more. Syncs the writes of the rebuild first, because a
+    /// namespace may not sync its own. A power cut could otherwise bring back keys that the rebuild has dropped.
     public void finishRebuilding() throws IOException {
+        try {
+            committer.submit(WriteRequest.syncOnly()).join();
+        } catch (CompletionException failed) {
+            throw new IOException("its writes cannot be synced: " + failed.getMessage(), failed);
+        }
         Files.deleteIfExists(path.resolve(DataDirectoryOpener.INCOMPLETE_MARKER));
         DurableFile.syncDirectory(path);
         rebuilding = false;

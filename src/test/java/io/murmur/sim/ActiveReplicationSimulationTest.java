@@ -177,6 +177,7 @@ class ActiveReplicationSimulationTest {
                     KEEP_RECORDS_OF_DIRTY_ROWS,
                     LEAVE_RUN_ON_DIFFERENCE,
                     ADOPT_EVENT_OF_RUN,
+                    SYNC_BEFORE_REBUILD_ENDS,
                     LOOK_UP_WHOLE_WRITES,
                     REPLAY_EVERY_DELETE,
                     VOTE_IS_SYNCED,

@@ -48,6 +48,16 @@ class RunsSimulationTest {
                         Simulation.run(World.RUN_SEEDS + tried, safeguards).violations());
     }
 
+    /// The power fails right after a rebuild has dropped a purged key, in a namespace that does not sync.
+    @Test
+    void detectsRebuildThatEndsWithoutSync() {
+        PinnedSeed.assertNeeds(
+                Safeguard.SYNC_BEFORE_REBUILD_ENDS,
+                300_010_398,
+                (tried, safeguards) ->
+                        Simulation.run(World.RUN_SEEDS + tried, safeguards).violations());
+    }
+
     @Test
     void runsSeedTheSameWayTwice() {
         assertEquals(Simulation.run(World.RUN_SEEDS, Safeguards.ALL), Simulation.run(World.RUN_SEEDS, Safeguards.ALL));

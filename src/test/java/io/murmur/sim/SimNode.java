@@ -189,7 +189,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         lanes.forEach(lane -> lane.start(clean, lostData, foreign));
         every(ReplicationLimits.DEFAULT.tickMillis(), () -> step(new CoordinatorInput.Ticked()));
         bootstrap = Rebuild.of(() -> namespaces.refillQuorum(), cluster.safeguards());
-        lostData &= !isRebuilt();
+        endRebuildIfDone();
         SimExchange started = exchange;
         if (started != null) {
             every(SimExchange.TICK_MILLIS, started::tick);
@@ -205,6 +205,16 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         }
         every(HEARTBEAT_MILLIS, this::sendHeartbeats);
         sendHeartbeats();
+    }
+
+    /// Does what `DataDirectory.finishRebuilding` does. A synced namespace has nothing left to sync.
+    private void endRebuildIfDone() {
+        if (lostData && isRebuilt()) {
+            if (!cluster.options().synced() && cluster.safeguards().has(Safeguard.SYNC_BEFORE_REBUILD_ENDS)) {
+                disk.makeDurable(disk.submitted());
+            }
+            lostData = false;
+        }
     }
 
     private boolean isRebuilt() {
@@ -344,7 +354,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
 
     private void sendHeartbeats() {
         if (steward != null && lostData && isRebuilt()) {
-            lostData = false;
+            endRebuildIfDone();
             noteAbilities();
         }
         for (NodeId peer : members) {
@@ -887,7 +897,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     public void noticed(ExchangeNotice notice) {
         if (bootstrap != null && lostData) {
             bootstrap.recordProgress(notice);
-            lostData = !isRebuilt();
+            endRebuildIfDone();
             noteAbilities();
         }
     }

@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.features.Feature;
 import io.murmur.storage.backup.DatabaseCheck;
+import io.murmur.storage.rocks.ChainOffsets;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
+import io.murmur.storage.rocks.WriteOperations;
+import io.murmur.storage.rocks.WriteRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a data directory leaves after a kill.
 @Execution(ExecutionMode.CONCURRENT)
@@ -65,6 +69,33 @@ final class LoggedWritesTest {
         assertFalse(isInTable(killed, 5));
         var copy = assertInstanceOf(OfflineCopy.Outcome.Intact.class, OfflineCopy.copy(killed, folder.resolve("copy")));
         assertEquals(new DatabaseCheck.Content(5, 5, 5, 0), copy.summary().content());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void syncsEarlierWritesWhenARebuildEnds(boolean usesLog) throws Exception {
+        Path data = folder.resolve("data");
+        Path killed = folder.resolve("killed");
+        dataDirectories.opened(data).close();
+        DataDirectories.setLevel(data, Feature.BATCH_LOG.level() - (usesLog ? 0 : 1));
+        byte[] rowKey = Keys.local(NumberedEvent.PARTITION, new byte[] {1});
+        try (DataDirectory directory = dataDirectories.opened(data)) {
+            WriteOperations operations = new WriteOperations(64);
+            operations.put(Family.OBJECTS, rowKey, new byte[] {2});
+            directory
+                    .submit(WriteRequest.of(operations, ChainOffsets.NONE, false))
+                    .join();
+            long unsyncedChain = directory.syncedChain() + 1;
+
+            directory.finishRebuilding();
+
+            assertTrue(directory.syncedChain() >= unsyncedChain);
+            DataDirectories.append(directory, "a", 1).join();
+            DataDirectories.copyKilled(data, killed);
+        }
+        try (DataDirectory directory = dataDirectories.opened(killed)) {
+            assertEquals(1, new JournalStore(directory).highestSequence("a").join());
+        }
     }
 
     /// Writes five events, a checkpoint and five more events, and returns what a kill then leaves.

@@ -172,7 +172,7 @@ public final class Committer implements AutoCloseable {
 
     private void commit(List<WriteRequest> requestsInBatch) {
         boolean sync = buildBatch(requestsInBatch);
-        if (batch.count() > 0) {
+        if (batch.count() > 0 || sync) {
             if (!rules.hasSpaceFor().test(batch.size())) {
                 rejectWrites(requestsInBatch);
                 return;

@@ -23,6 +23,11 @@ public record WriteRequest(
         return new WriteRequest(operations, chainOffsets, sync, _ -> {}, new CompletableFuture<>());
     }
 
+    /// Returns a request that changes no row, and completes when all earlier writes are on disk.
+    public static WriteRequest syncOnly() {
+        return of(new WriteOperations(0), ChainOffsets.NONE, true);
+    }
+
     public static WriteRequest barrier() {
         return new WriteRequest(null, ChainOffsets.NONE, false, _ -> {}, new CompletableFuture<>());
     }
