@@ -37,9 +37,11 @@ final class DueSchedulerTest {
     @Test
     void runsTimersInTheOrderOfTheirDueTimes() throws Exception {
         BlockingQueue<String> fired = new LinkedBlockingQueue<>();
-        Cancellable later = scheduler.scheduleOnce(Duration.ofDays(1), () -> fired.add("second"), HERE);
+        Cancellable later = scheduler.scheduleOnce(Duration.ofDays(1), () -> fired.add("last"), HERE);
         scheduler.scheduleOnce(SOON, () -> fired.add("first"), HERE);
+        scheduler.scheduleOnce(SOON.multipliedBy(3), () -> fired.add("second"), HERE);
         assertEquals("first", fired.poll(SECONDS_MAX, TimeUnit.SECONDS));
+        assertEquals("second", fired.poll(SECONDS_MAX, TimeUnit.SECONDS));
         assertTrue(later.cancel(), "the later timer is still waiting");
     }
 
