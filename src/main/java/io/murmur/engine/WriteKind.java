@@ -83,6 +83,14 @@ public enum WriteKind {
         return command;
     }
 
+    /// Returns whether a leaderless write carries an operation id with which an earlier attempt may have been sent.
+    public static boolean mayBeRetry(Request write) {
+        // The options follow the value of KV.SET, and the key of KV.DEL.
+        int firstOption = write.is(0, "KV.SET") ? 3 : write.is(0, "KV.DEL") ? 2 : write.size();
+        return IntStream.range(firstOption, write.size()).anyMatch(index -> write.is(index, "ID"))
+                && IntStream.range(firstOption, write.size()).noneMatch(index -> write.is(index, "FIRST"));
+    }
+
     /// Returns the position of the command that `command` wraps, or 0 if it is not a wrapper.
     private static int wrappedIndexOf(Request command) {
         if (command.is(0, OnceCommand.NAME)) {

@@ -163,6 +163,7 @@ final class NodeReplicas {
                 decider,
                 new LaneRunners(
                         context.users().users().commands(),
+                        known,
                         messaging.broker(),
                         messaging.monitors(),
                         known.functions()::get,

@@ -1,5 +1,8 @@
 package io.murmur.replication;
 
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.server.redis.command.ReadOnlyErrors;
+import io.murmur.resp.Reply;
 import io.murmur.bytes.SlotHash;
 import io.murmur.capacity.Capacities;
 import io.murmur.capacity.NamespaceCapacity;
@@ -101,6 +104,17 @@ public record ConsensusContext(
             public boolean canCommitAcrossGroupsWith(Key key) {
                 return commitsAcrossGroups()
                         && plan.get().namespaceOf(group).equals(plan.get().namespaceOf(key));
+            }
+
+            @Override
+            public @Nullable Reply refusalOf(Request command) {
+                // A flush names no key, so nothing else checks it.
+                return readOnlyError(command);
+            }
+
+            @Override
+            public Reply.@Nullable Failure readOnlyError(Request command) {
+                return plan.get().namespaceOf(group).isReadOnly() ? ReadOnlyErrors.of(plan.get().settings(), commandTable, command) : null;
             }
 
             @Override

@@ -1,6 +1,7 @@
 package io.murmur.replication;
 
 import io.murmur.capacity.Capacities;
+import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.Remedy;
 import io.murmur.config.settings.NodeSettings;
 import io.murmur.engine.Engine;
@@ -13,14 +14,17 @@ import io.murmur.machine.Safeguards;
 import io.murmur.messaging.monitor.Monitors;
 import io.murmur.messaging.pubsub.Broker;
 import io.murmur.resp.CommandTable;
+import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.script.Catalog;
 import io.murmur.script.ScriptCommands;
 import io.murmur.server.redis.admin.ScriptInfo;
+import io.murmur.server.redis.command.ReadOnlyErrors;
 import io.murmur.server.redis.statistics.RefusedCommands;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Creates the runner of each lane, and gives its scripts access to the rest of the node.
 ///
@@ -29,6 +33,7 @@ import java.util.function.Supplier;
 /// @param laneCount the number of lanes. Each can run a script at the same time, so they share the memory limit
 public record LaneRunners(
         CommandTable table,
+        NamespaceSource namespaces,
         Broker broker,
         Monitors monitors,
         Supplier<Catalog.Versioned> functions,
@@ -64,6 +69,11 @@ public record LaneRunners(
     @Override
     public int databases() {
         return hasDatabases.getAsBoolean() ? Key.DATABASES : 1;
+    }
+
+    @Override
+    public Reply.@Nullable Failure readOnlyError(Request command) {
+        return ReadOnlyErrors.of(namespaces.current(), table, command);
     }
 
     @Override

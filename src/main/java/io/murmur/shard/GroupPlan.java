@@ -168,6 +168,10 @@ public final class GroupPlan {
         return GroupId.of(namespaces.groupRangeAt(namespaceIndex), home, partitions);
     }
 
+    public Namespaces settings() {
+        return namespaces;
+    }
+
     /// Returns the namespaces that this plan covers.
     public List<Namespace> namespaces() {
         return namespaces.all();

@@ -55,6 +55,8 @@ import picocli.CommandLine.Spec;
             "  address NAME HOST:PORT       set the address at which others reach a node",
             "  replicas NUMBER              set the number of copies of each key",
             "  namespace NAME KEY=VALUE...  add a namespace, or change its settings",
+            "  namespace NAME access=read-only",
+            "                               refuse writes; read-write allows them again",
             "  namespace NAME leaders=A,B   prefer zones or nodes as leaders; [] resets",
             "  namespace NAME size-max=2GiB limit its size; unlimited removes the limit",
             "    when-full=POLICY           refuse, evict, evict-expiring or auto",

@@ -133,7 +133,7 @@ final class RuleChanges {
         }
         return "the namespace " + name + " has keys in database " + database + ", so its protocol cannot change. Keep"
                 + " protocol = " + values.get(PROTOCOL) + ("off".equals(values.get(TOGETHER)) ? ", together = off" : "")
-                + " in the configuration, delete the keys, or restore a backup into another namespace";
+                + " in the configuration, delete the keys, or move them first with murmur plan commit --move-keys";
     }
 
     private void addSteps() throws BadSettings {
@@ -160,7 +160,7 @@ final class RuleChanges {
                 .distinct()
                 .toList());
         steps.forEach(earlier -> warnings.removeAll(earlier.warnings()));
-        steps.add(new Step(List.of(change), previous, !rules.isEqualApartFromLimitsAndLeaders(next), warnings));
+        steps.add(new Step(List.of(change), previous, !rules.mayChangeAtOnceTo(next), warnings));
         rules = next;
     }
 

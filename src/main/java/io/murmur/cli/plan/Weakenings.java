@@ -64,6 +64,9 @@ final class Weakenings {
             Weakenings weakenings = new Weakenings(old, next);
             weakenings.compareProtocols();
             weakenings.compareFeeds();
+            if (old.isReadOnly() && !next.isReadOnly()) {
+                weakenings.add("will accept writes again", SettingsText.ACCESS);
+            }
             if (next.isLeaderless()) {
                 weakenings.compareReplication();
             } else if (next.protocol() == ReplicationProtocol.RAFT) {

@@ -214,7 +214,10 @@ public enum Feature {
     PIPELINED_REMOVALS(20),
 
     /// Replicas tell a linked cluster their context of a key, before that drops its expired values.
-    LINKED_RENEWALS(20);
+    LINKED_RENEWALS(20),
+
+    /// A namespace can have `access = read-only`.
+    READ_ONLY(20);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 20;

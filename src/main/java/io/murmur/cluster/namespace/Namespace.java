@@ -23,6 +23,7 @@ import java.util.List;
 /// @param hasBestEffortConditions whether a leaderless namespace serves the commands that decide on a value that they
 ///     have read (`conditions = best-effort`)
 /// @param changes the settings `changes` and `changes-max`
+/// @param access which commands the namespace admits
 public record Namespace(
         String name,
         int writeQuorum,
@@ -37,7 +38,8 @@ public record Namespace(
         Locality locality,
         SizeLimit limit,
         boolean hasBestEffortConditions,
-        Retention changes) {
+        Retention changes,
+        Access access) {
 
     /// Creates a namespace with `conditions = off`.
     public Namespace(
@@ -67,7 +69,8 @@ public record Namespace(
                 locality,
                 limit,
                 false,
-                Retention.OFF);
+                Retention.OFF,
+ Access.READ_WRITE);
     }
 
     /// Creates a namespace with automatic placement, linearizable reads and no size limit.
@@ -161,7 +164,7 @@ public record Namespace(
                 next,
                 limit,
                 hasBestEffortConditions,
-                changes);
+                changes, access);
     }
 
     /// Returns a copy with another size limit.
@@ -180,7 +183,7 @@ public record Namespace(
                 locality,
                 next,
                 hasBestEffortConditions,
-                changes);
+                changes, access);
     }
 
     /// Returns a copy with `conditions = best-effort` if `allowed`, and otherwise with `conditions = off`.
@@ -199,7 +202,7 @@ public record Namespace(
                 locality,
                 limit,
                 allowed,
-                changes);
+                changes, access);
     }
 
     public Namespace withChanges(Retention next) {
@@ -217,7 +220,15 @@ public record Namespace(
                 locality,
                 limit,
                 hasBestEffortConditions,
-                next);
+                next, access);
+    }
+
+    public Namespace withAccess(Access next) {
+        return new Namespace(name, writeQuorum, readQuorum, conflict, synced, protocol, repair, sloppy, together, commit, locality, limit, hasBestEffortConditions, changes, next);
+    }
+
+    public boolean isReadOnly() {
+        return access == Access.READ_ONLY;
     }
 
     /// Returns the zones or node names that should lead or propose, best first. Empty if the cluster chooses.

@@ -28,6 +28,7 @@ public final class Namespaces implements NamespaceSource {
     private final int reservedIndex;
     private final String reserved;
     private final List<SizeLimit> databaseLimits;
+    private final @Nullable Namespace firstReadOnly;
 
     /// The bounds of each namespace, in the order of [#all]. Empty unless a plan changes the rules.
     private final List<QuorumBounds> planBounds;
@@ -64,6 +65,7 @@ public final class Namespaces implements NamespaceSource {
         this.named = List.copyOf(named);
         this.all =
                 Stream.concat(Stream.of(defaultNamespace), this.named.stream()).toList();
+        this.firstReadOnly = all.stream().filter(Namespace::isReadOnly).findFirst().orElse(null);
         // A reserved namespace that exists is found by its index. One that is being added is found by its prefix.
         this.reservedIndex = all.stream().map(Namespace::name).toList().indexOf(reserved);
         this.reservedPrefix = reserved == null || reservedIndex >= 0 ? null : prefixOf(reserved);
@@ -224,6 +226,11 @@ public final class Namespaces implements NamespaceSource {
     /// that was acknowledged or read in the namespace at the index `index` of [#all].
     public int operationSourcesAt(int index, int replicas) {
         return (isChanging() ? planBounds.get(index) : QuorumBounds.of(all.get(index), replicas)).sources(replicas);
+    }
+
+    /// Returns the first namespace with `access = read-only`, or null if there is none.
+    public @Nullable Namespace firstReadOnly() {
+        return firstReadOnly;
     }
 
     public Namespace defaultNamespace() {

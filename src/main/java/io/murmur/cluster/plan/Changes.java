@@ -54,7 +54,7 @@ final class Changes {
             changes.apply(change);
         }
         PreferredLeaders.requireKnown(nextEpoch.rules, targetRules, nextEpoch.members.values());
-        if (runningPlan == null && nextEpoch.rules.isEqualApartFromLimitsAndLeaders(targetRules)) {
+        if (runningPlan == null && nextEpoch.rules.mayChangeAtOnceTo(targetRules)) {
             // No quorum changes, so no member has to catch up. These changes therefore work while a node is down.
             nextEpoch.rules = targetRules;
         } else if (runningPlan == null && !targetRules.equals(nextEpoch.rules)) {

@@ -1,5 +1,6 @@
 package io.murmur.config.settings;
 
+import io.murmur.cluster.namespace.Access;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
@@ -46,7 +47,7 @@ public final class ClusterRules {
     private ClusterRules() {}
 
     /// Returns the namespaces that are in effect. While a plan changes the rules, each quorum is the larger of its
-    /// old and its new value.
+    /// old and its new value, and a namespace is read-only if either rules say so.
     ///
     /// @throws BadSettings if a later version has stored settings that this version does not know
     static Namespaces effectiveNamespaces(FormedCluster formed) throws BadSettings {
@@ -76,7 +77,8 @@ public final class ClusterRules {
                     namespace.locality(),
                     namespace.limit(),
                     namespace.hasBestEffortConditions(),
-                    namespace.changes()));
+                    namespace.changes(),
+ plannedNamespace.isReadOnly() ? Access.READ_ONLY : namespace.access()));
         }
         return new GroupNumbering(formed.rules().settings())
                 .applyTo(new Namespaces(merged.getFirst(), merged.subList(1, merged.size())))
@@ -322,11 +324,12 @@ public final class ClusterRules {
             case NamespaceKind.Raft _ ->
                 key.equals(TOGETHER)
                         ? null
-                        : "which has only the settings together, commit, leaders, reads, max-staleness, size-max,"
+                        : "which has only the settings access, together, commit, leaders, reads, max-staleness, size-max,"
                                 + " when-full, changes and changes-max";
-            case NamespaceKind.Paxos _ -> "which has only the settings leaders, size-max and when-full";
+            case NamespaceKind.Paxos _ -> "which has only the settings access, leaders, size-max and when-full";
         };
         if (reason != null
+                && !key.equals(SettingsText.ACCESS)
                 && !key.equals(NamespaceReader.COMMIT)
                 && !key.equals(ConditionsSetting.KEY)
                 && !LocalitySettings.KEYS.contains(key)
@@ -366,6 +369,9 @@ public final class ClusterRules {
             } else if (FeedSetting.isSuspended(namespace) && !features.has(Feature.SUSPENDED_FEEDS)) {
                 throw unsupported("suspended change feeds");
             }
+        }
+        if (!SettingsText.readOnlyIn(rules.settings()).isEmpty() && !features.has(Feature.READ_ONLY)) {
+            throw unsupported("the setting " + SettingsText.ACCESS);
         }
         List<Map<String, String>> databases = databaseValuesOf(rules);
         if (databases.stream().anyMatch(ClusterRules::hasLimit) && !features.has(Feature.SIZE_LIMITS)) {

@@ -3,6 +3,7 @@ package io.murmur.config.settings;
 import com.typesafe.config.ConfigUtil;
 import io.murmur.capacity.SizeLimit;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
+import io.murmur.cluster.namespace.Access;
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Locality;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,8 +32,9 @@ final class NamespaceReader {
 
     static final String COMMIT = "commit";
 
-    /// The settings that give up data or safety. A namespace never inherits them, so it has to ask for each risk.
+    /// The settings that give up data, safety or writes. A namespace never inherits them, so it has to ask for each.
     static final List<String> NOT_INHERITED = List.of(
+            SettingsText.ACCESS,
             SettingsText.SIZE_MAX,
             SettingsText.WHEN_FULL,
             SettingsText.EXPENDABLE,
@@ -47,6 +50,8 @@ final class NamespaceReader {
     private static final Map<String, ReplicationProtocol> PROTOCOLS = protocols();
     private static final Map<String, ReadRepair> REPAIRS = repairs();
     private static final Map<String, CommitProtocol> COMMITS = commits();
+    private static final Map<String, Access> ACCESSES = new TreeMap<>(Map.of(
+            SettingsText.defaultOf(SettingsText.ACCESS), Access.READ_WRITE, SettingsText.READ_ONLY, Access.READ_ONLY));
     static final Map<String, Boolean> SWITCHES = switches();
 
     /// The result of reading the namespaces.
@@ -141,6 +146,7 @@ final class NamespaceReader {
             warnings.add(namespaceConfig.path() + ConditionsSetting.WARNING);
         }
         return namespace
+                .withAccess(namespaceConfig.choice(SettingsText.ACCESS, ACCESSES))
                 .withLocality(locality)
                 .withLimit(SizeLimitSettings.readNamespace(namespaceConfig))
                 .withBestEffortConditions(hasConditions)
@@ -212,6 +218,7 @@ final class NamespaceReader {
                         ? ""
                         : ",read-repair=" + nameOf(REPAIRS, namespace.repair()))
                 + (namespace.sloppy() ? ",sloppy=on" : "")
+                + (namespace.isReadOnly() ? "," + SettingsText.ACCESS + "=" + SettingsText.READ_ONLY : "")
                 + (expendable.contains(namespace.name()) ? "," + SettingsText.EXPENDABLE + "=on" : "")
                 + (namespace.kind().equals(new NamespaceKind.Raft(false)) ? ",together=off" : "")
                 + (namespace.commit() == CommitProtocol.OFF

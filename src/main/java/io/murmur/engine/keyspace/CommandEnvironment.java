@@ -45,6 +45,11 @@ public interface CommandEnvironment {
         return null;
     }
 
+    /// Returns the error if a command would change a read-only namespace, or else null.
+    default Reply.@Nullable Failure readOnlyError(Request command) {
+        return null;
+    }
+
     /// Reports that a command has failed because it may not use one of its keys here.
     default void onForeignKey(Request command) {}
 

@@ -3,6 +3,7 @@ package io.murmur.engine.keyspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
+import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.List;
 import java.util.Locale;
@@ -58,6 +59,10 @@ public record Invocation(Request request, Workspace workspace, Client client, in
             // The error below fails only this command. An enclosing transaction must be aborted as a whole.
             workspace.refuseTransaction(new Aborted("CROSSSLOT", reason + "; nothing was done"));
             throw new CommandError("CROSSSLOT", reason);
+        }
+        Reply.Failure readOnly = workspace.environment().readOnlyError(request);
+        if (readOnly != null) {
+            throw new CommandError(readOnly.code(), readOnly.message());
         }
         return FeedAccess.rowOf(key, name, this);
     }

@@ -55,6 +55,11 @@ record LaneEnvironment(
     }
 
     @Override
+    public Reply.@Nullable Failure readOnlyError(Request command) {
+        return node.readOnlyError(command);
+    }
+
+    @Override
     public void onForeignKey(Request command) {
         CommandFacts facts = factsOf(command);
         if (facts != null) {

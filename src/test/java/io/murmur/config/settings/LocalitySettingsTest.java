@@ -125,8 +125,8 @@ final class LocalitySettingsTest {
         assertEquals(changed(set, "leaders=[]"), changed(set, "leaders="));
         assertEquals(set, ClusterRules.withReplicas(ClusterRules.withReplicas(set, "5"), "3"));
         assertNull(plain.storedDifferentlyBy(set));
-        assertTrue(plain.isEqualApartFromLimitsAndLeaders(changed(plain, "leaders=a")));
-        assertFalse(plain.isEqualApartFromLimitsAndLeaders(set));
+        assertTrue(plain.mayChangeAtOnceTo(changed(plain, "leaders=a")));
+        assertFalse(plain.mayChangeAtOnceTo(set));
     }
 
     @Test

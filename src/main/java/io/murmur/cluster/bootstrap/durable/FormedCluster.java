@@ -115,11 +115,12 @@ public record FormedCluster(
             return SettingsText.namesIn(settings).contains(namespace);
         }
 
-        /// Returns whether `next` is equal to these rules, apart from settings on which no quorum depends: size
-        /// limits, also those of change feeds, `expendable` and preferred leaders.
-        public boolean isEqualApartFromLimitsAndLeaders(Rules next) {
-            return isEqualApartFrom(
+        /// Returns whether `next` may apply before all members know it. It may differ from these rules in size limits,
+        /// also those of change feeds, `expendable` and preferred leaders, and may end `access = read-only`.
+        public boolean mayChangeAtOnceTo(Rules next) {
+            return SettingsText.readOnlyIn(settings).containsAll(SettingsText.readOnlyIn(next.settings)) && isEqualApartFrom(
                     next,
+                    SettingsText.ACCESS,
                     SettingsText.SIZE_MAX,
                     SettingsText.WHEN_FULL,
                     SettingsText.EXPENDABLE,

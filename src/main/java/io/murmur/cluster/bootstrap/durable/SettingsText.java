@@ -52,6 +52,12 @@ public final class SettingsText {
     /// The value of [#CONDITIONS] that allows these commands.
     public static final String BEST_EFFORT = "best-effort";
 
+    /// The key that makes a namespace read-only.
+    public static final String ACCESS = "access";
+
+    /// The value of [#ACCESS] that refuses writes.
+    public static final String READ_ONLY = "read-only";
+
     /// The settings of a change feed. They are stored only if they differ from their defaults.
     public static final String CHANGES = "changes";
 
@@ -71,6 +77,7 @@ public final class SettingsText {
 
     private static SortedMap<String, String> defaults() {
         SortedMap<String, String> values = new TreeMap<>();
+        values.put(ACCESS, "read-write");
         values.put(CHANGES, "off");
         values.put(CHANGES_MAX, "1GiB");
         values.put("commit", "off");
@@ -111,6 +118,14 @@ public final class SettingsText {
     /// Returns whether the values of a namespace, as [#parse] returns them, mark it as expendable.
     public static boolean isExpendable(Map<String, String> values) {
         return "on".equals(values.get(EXPENDABLE));
+    }
+
+    /// Returns the names of the namespaces with `access = read-only`.
+    public static List<String> readOnlyIn(String text) {
+        return parse(text).entrySet().stream()
+                .filter(namespace -> READ_ONLY.equals(namespace.getValue().get(ACCESS)))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /// Returns whether any namespace has leaders or proposers.

@@ -3,10 +3,10 @@ package io.murmur.server.redis.connection;
 import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.capacity.Room;
 import io.murmur.engine.RoomCheck;
+import io.murmur.engine.WriteKind;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A command or transaction that may add data under a size limit. [WriteGate] creates it.
@@ -24,9 +24,6 @@ record LimitedWrite(Request command, long bytes, List<Target> targets) {
             "UNKNOWN",
             "size-max is exceeded, so this attempt was not executed, but an earlier one with the same ID may have"
                     + " been. Retry when there is room");
-
-    /// The position of the first option in `KV.SET key value ...`.
-    private static final int OPTIONS_INDEX = 3;
 
     /// One limited namespace in one database.
     record Target(NamespaceCapacity capacity, int database, boolean isLeaderless, WriteWindow window) {
@@ -66,18 +63,10 @@ record LimitedWrite(Request command, long bytes, List<Target> targets) {
             return new Reply.Failure(RoomCheck.OUT_OF_MEMORY, RoomCheck.describeOversized(bytesMax));
         } else if (room != Room.HEADROOM && room != Room.NONE) {
             return null;
-        } else if (mayBeRetry()) {
+        } else if (WriteKind.mayBeRetry(command)) {
             // OOM would claim that the write has had no effect.
             return room == Room.HEADROOM ? null : EARLIER_ATTEMPT_UNKNOWN;
         }
         return new Reply.Failure(RoomCheck.OUT_OF_MEMORY, target.capacity().describeRefusal(target.database()));
-    }
-
-    private boolean mayBeRetry() {
-        return command.is(0, "KV.SET") && hasOption("ID") && !hasOption("FIRST");
-    }
-
-    private boolean hasOption(String name) {
-        return IntStream.range(OPTIONS_INDEX, command.size()).anyMatch(index -> command.is(index, name));
     }
 }

@@ -19,6 +19,7 @@ import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.CommandRegistry.Entry;
 import io.murmur.server.redis.command.CommandRoute;
+import io.murmur.server.redis.command.ReadOnlyErrors;
 import io.murmur.server.redis.keyspace.IdleTimeCommand;
 import io.murmur.server.redis.scripts.ScriptSubcommands;
 import io.murmur.server.redis.session.Session;
@@ -82,7 +83,7 @@ public final class GroupRouter implements CommandRoute {
     @Override
     public boolean isActive() {
         GroupPlan plan = sender.plan();
-        return !plan.isEmpty() || plan.hasReserved();
+        return !plan.isEmpty() || plan.hasReserved() || plan.settings().firstReadOnly() != null;
     }
 
     @Override
@@ -90,6 +91,10 @@ public final class GroupRouter implements CommandRoute {
         GroupPlan plan = sender.plan();
         if (!cluster.hasConditionalCommands() && needsUpgradedGroup(facts, request, plan)) {
             return GroupHandlers.reject(facts, ConditionalCommands.UPGRADE_REQUIRED);
+        }
+        Reply readOnly = plan.settings().firstReadOnly() == null ? null : readOnlyError(facts, request, session, plan);
+        if (readOnly != null) {
+            return GroupHandlers.reject(facts, readOnly);
         }
         OrdinaryCommand ordinary = ordinaryCommandOf(facts, request);
         if (ordinary != null && session.transaction() == null && !plan.hasReserved()) {
@@ -108,6 +113,15 @@ public final class GroupRouter implements CommandRoute {
             recordKeyWithoutLeader(facts, request, session, plan);
         }
         return plan.isEmpty() ? null : route(facts, request, session, plan);
+    }
+
+    /// Returns the error for a write to a read-only namespace, or else null. A group refuses a single command itself,
+    /// so that a retry with `KV.ONCE` still gets the reply to an earlier attempt.
+    private @Nullable Reply readOnlyError(CommandFacts facts, Request request, Session session, GroupPlan plan) {
+        List<Key> keys = keysOf(facts, request, session);
+        boolean isLeftToGroup =
+                session.transaction() == null && keys.size() == 1 && plan.groupOf(keys.getFirst()) != null;
+        return isLeftToGroup ? null : ReadOnlyErrors.of(plan.settings(), facts, request);
     }
 
     /// Returns the table's entry for a command that always has exactly one key and needs no special care, or else
