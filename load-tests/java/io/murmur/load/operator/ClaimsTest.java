@@ -82,7 +82,7 @@ final class ClaimsTest {
 
     private static List<String> judge(int replicas, PlanDocument.@Nullable Progress running, PlanDocument.Node third) {
         PlanDocument plan = new PlanDocument(
-                1, "id", 2, true, replicas, List.of(A, B, third), null, running, "", true, List.of(), null, null);
+                1, "id", 2, true, replicas, List.of(A, B, third), null, running, "", true, List.of(), null, null, null);
         return Claims.ofFinishedPlan(plan, MEMBERS, 3, PARTITIONS);
     }
 

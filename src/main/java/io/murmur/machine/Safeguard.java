@@ -432,6 +432,9 @@ public enum Safeguard {
     /// Protects: tokens grow across a change of protocol, regardless of the clock.
     KEEP_TOKEN_FLOOR,
 
+    /// A move of keys switches only in the pause in which its last changes were copied.
+    SWITCH_IN_OWN_PAUSE,
+
     /// A restore raises the token counter on all replicas of a Paxos group. Protects: no proposer issues a lower
     /// token later.
     RAISE_AT_ALL_REPLICAS,

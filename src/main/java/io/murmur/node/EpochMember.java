@@ -15,6 +15,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.membership.epochs.EpochHost;
+import io.murmur.membership.epochs.HiddenKeySweep;
 import io.murmur.membership.epochs.MoveWatch;
 import io.murmur.membership.epochs.PrefixSearch;
 import io.murmur.membership.peers.FeatureTracker;
@@ -22,7 +23,10 @@ import io.murmur.membership.view.KnownCluster;
 import io.murmur.replication.IssuedTokens;
 import io.murmur.replication.ReplicationModels;
 import io.murmur.server.redis.backup.GroupQueries;
+import io.murmur.server.redis.leaderless.data.OperationIds;
 import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,6 +48,7 @@ final class EpochMember implements EpochHost.Member {
     private final NodeReplicas replicas;
     private final ReplicationModels models;
     private final PrefixSearch prefixSearch;
+    private final HiddenKeySweep sweep;
     private final MoveWatch moveWatch = new MoveWatch();
 
     EpochMember(
@@ -59,6 +64,11 @@ final class EpochMember implements EpochHost.Member {
         this.messaging = messaging;
         this.replicas = replicas;
         this.models = replicas.models();
+        this.sweep = new HiddenKeySweep(
+                replicas.moves().leaderless(),
+                known,
+                new OperationIds(new SecureRandom().nextLong(), InstantSource.system()),
+                settings.redis().commandTimeoutMillis());
         this.prefixSearch = new PrefixSearch(
                 replicas.unmeasuredOperations(),
                 replicas.consensus()::compareNamespace,
@@ -158,8 +168,9 @@ final class EpochMember implements EpochHost.Member {
                 // Report that this node is empty only after it has disconnected its clients, because the report leads
                 // to its removal.
                 isWaitingForClients ? 0 : moves.emptyEpoch(),
-                findings.keys(),
-                findings.lastToken());
+                Steps.mustSweep(applied, self) && sweep.isDone(applied) ? Steps.KeySearchResult.FREE : findings.keys(),
+                findings.lastToken(),
+                replicas.moves().gate().mayHoldCommands());
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.murmur.actor.replica.ReplicaStatistics;
 import io.murmur.capacity.Capacities;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.config.settings.NodeSettings;
@@ -32,6 +33,9 @@ import io.murmur.replication.ReplicationModels;
 import io.murmur.replication.linked.LinkHost;
 import io.murmur.server.redis.OperationRouter;
 import io.murmur.server.redis.admin.LiveSettings;
+import io.murmur.server.redis.move.ChangedKeys;
+import io.murmur.server.redis.move.CommandGate;
+import io.murmur.server.redis.move.MoveServices;
 import io.murmur.server.redis.statistics.RefusedCommands;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.FreeSpace;
@@ -68,6 +72,11 @@ final class NodeReplicas {
     private final ClientOperations unmeasuredOperations;
     private final WeakWrites weakWrites;
     private final MeasuredOperations operations;
+    private final ChangedKeys changedKeys;
+    private final MoveServices moves;
+
+    /// The namespaces as the leaderless replicas see them, which includes a hidden copy.
+    private final NamespaceSource leaderlessNamespaces;
 
     NodeReplicas(NodeContext context, KnownCluster known, NodeMessaging messaging, LiveSettings live) {
         this.context = context;
@@ -76,6 +85,8 @@ final class NodeReplicas {
         this.known = known;
         this.messaging = messaging;
         this.live = live;
+        this.leaderlessNamespaces = () -> known.current().forLeaderless();
+        this.changedKeys = MoveServices.newChangedKeys(known);
         this.refusedCommands = new RefusedCommands(known, System::nanoTime);
         FormedCluster formed = known.formed();
         NodeMetrics metrics = context.metrics();
@@ -99,7 +110,7 @@ final class NodeReplicas {
                 settings.coordinators(),
                 settings.coordinator(),
                 replicaDependencies(),
-                known,
+                leaderlessNamespaces,
                 new DataPath.GossipDependencies(
                         formed,
                         Duration.ofMillis(settings.membership().gossipMillis()),
@@ -112,6 +123,10 @@ final class NodeReplicas {
         this.models = new ReplicationModels(
                 List.of(leaderless, new ConsensusModel(consensus, settings, data, consensusDependencies, known)));
         this.unmeasuredOperations = new OperationRouter(dataPath.coordinators(), consensus::plan, consensus.commands());
+        this.moves = new MoveServices(
+                new CommandGate(known, context.users().users().commands(), System::nanoTime),
+                changedKeys,
+                dataPath.coordinators());
         this.weakWrites = new WeakWrites(unmeasuredOperations, known);
         this.operations =
                 new MeasuredOperations(weakWrites, metrics.operations(), metrics.latencies(), System::nanoTime);
@@ -127,6 +142,7 @@ final class NodeReplicas {
                         () -> known.otherMembers(node -> known.isConfirmed() && known.isReachable(node))),
                 messaging.broker(),
                 messaging.tracking(),
+                changedKeys::onGroupRowChanged,
                 messaging.monitors(),
                 context.metrics().keys(),
                 capacities,
@@ -150,7 +166,8 @@ final class NodeReplicas {
 
     private ReplicaDependencies replicaDependencies() {
         DataDirectory dataDirectory = context.dataDirectory();
-        var decider = new LaneDecider(known, settings.replica().with(repairLimit(settings)), Safeguards.ALL);
+        var decider =
+                new LaneDecider(leaderlessNamespaces, settings.replica().with(repairLimit(settings)), Safeguards.ALL);
         var gate = new ReplicaGate(
                 dataDirectory::hasSpace,
                 () -> dataDirectory.freeSpace() != FreeSpace.NONE,
@@ -181,6 +198,7 @@ final class NodeReplicas {
                 capacities,
                 row -> {
                     outages.onRowStored(row);
+                    changedKeys.onLeaderlessRowChanged(row.key());
                     LeaderlessChanges.onRowStored(row, messaging.tracking());
                 },
                 known.clock(),
@@ -240,6 +258,10 @@ final class NodeReplicas {
     /// Returns the operations for the node's own checks.
     ClientOperations unmeasuredOperations() {
         return unmeasuredOperations;
+    }
+
+    MoveServices moves() {
+        return moves;
     }
 
     WeakWrites weakWrites() {

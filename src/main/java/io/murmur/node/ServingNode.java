@@ -274,7 +274,8 @@ final class ServingNode implements AutoCloseable {
                         live,
                         context.tls(),
                         consensusServices(),
-                        links),
+                        links,
+                        replicas.moves()),
                 new SecureRandom());
     }
 

@@ -1,8 +1,5 @@
 package io.murmur.replication;
 
-import io.murmur.leaderless.operation.message.Failure;
-import io.murmur.server.redis.command.ReadOnlyErrors;
-import io.murmur.resp.Reply;
 import io.murmur.bytes.SlotHash;
 import io.murmur.capacity.Capacities;
 import io.murmur.capacity.NamespaceCapacity;
@@ -25,22 +22,26 @@ import io.murmur.messaging.monitor.Monitors;
 import io.murmur.messaging.pubsub.Broker;
 import io.murmur.messaging.tracking.Tracking;
 import io.murmur.resp.CommandTable;
+import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.script.Catalog;
 import io.murmur.script.ScriptCommands;
 import io.murmur.server.redis.admin.ScriptInfo;
+import io.murmur.server.redis.command.ReadOnlyErrors;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.server.redis.statistics.LookupCommands;
 import io.murmur.shard.GroupPlan;
 import io.murmur.shard.context.ShardContext;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Gives the shard access to the rest of the node while it executes commands of `raft` and `paxos` namespaces. This
 /// covers scripts, locks, subscribers, client tracking, feature levels, and the mapping of keys to groups.
 ///
+/// @param changedKeys receives each row that changes outside a hidden copy
 /// @param functions returns this node's copy of the function libraries
 /// @param hasDatabases whether numbered databases are switched on
 /// @param mayTurnTimeBack see [CommandEnvironment#mayTurnTimeBack]
@@ -49,6 +50,7 @@ public record ConsensusContext(
         Supplier<GroupPlan> plan,
         Broker broker,
         Tracking tracking,
+        Consumer<Key> changedKeys,
         Monitors monitors,
         CommandTable commandTable,
         WorkLimits limits,
@@ -90,9 +92,14 @@ public record ConsensusContext(
     @Override
     public CommandEnvironment environmentOf(GroupId group, Supplier<Room> diskRoom) {
         return new CommandEnvironment() {
+            private boolean isHidden() {
+                return plan.get().namespaceOf(group).isHidden();
+            }
+
             @Override
             public boolean ownsKey(Key key) {
-                return group.equals(plan.get().groupOf(key)) && !plan.get().isReserved(key);
+                return group.equals(plan.get().seenBy(group).groupOf(key))
+                        && !plan.get().isReserved(key);
             }
 
             @Override
@@ -103,7 +110,9 @@ public record ConsensusContext(
             @Override
             public boolean canCommitAcrossGroupsWith(Key key) {
                 return commitsAcrossGroups()
-                        && plan.get().namespaceOf(group).equals(plan.get().namespaceOf(key));
+                        && plan.get()
+                                .namespaceOf(group)
+                                .equals(plan.get().seenBy(group).namespaceOf(key));
             }
 
             @Override
@@ -114,7 +123,9 @@ public record ConsensusContext(
 
             @Override
             public Reply.@Nullable Failure readOnlyError(Request command) {
-                return plan.get().namespaceOf(group).isReadOnly() ? ReadOnlyErrors.of(plan.get().settings(), commandTable, command) : null;
+                return plan.get().namespaceOf(group).isReadOnly()
+                        ? ReadOnlyErrors.of(plan.get().settings(), commandTable, command)
+                        : null;
             }
 
             @Override
@@ -146,11 +157,15 @@ public record ConsensusContext(
 
             @Override
             public boolean wantsEvents(char kind) {
-                return broker.wantsEvents(kind);
+                return broker.wantsEvents(kind) && !isHidden();
             }
 
             @Override
             public void onKeyChanged(Key key, long writer) {
+                if (isHidden()) {
+                    return;
+                }
+                changedKeys.accept(key);
                 FeedSettings feed = key.equals(HiddenKeys.FEED) ? feed() : null;
                 tracking.changed(feed == null ? key : Key.of(feed.stream()), writer);
             }
@@ -292,7 +307,9 @@ public record ConsensusContext(
 
             @Override
             public NamespaceCapacity capacity() {
-                return capacities.of(plan.get().namespaceOf(group).name());
+                return isHidden()
+                        ? NamespaceCapacity.UNLIMITED
+                        : capacities.of(plan.get().namespaceOf(group).name());
             }
 
             @Override

@@ -178,6 +178,7 @@ public final class ConsensusGroups implements AutoCloseable {
             Links busyLinks,
             Broker broker,
             Tracking tracking,
+            Consumer<Key> onKeyChanged,
             Monitors monitors,
             KeyStatistics keys,
             Capacities capacities,
@@ -202,8 +203,9 @@ public final class ConsensusGroups implements AutoCloseable {
         if (openShard != null) {
             ShardSettings shardSettings = settingsOf(settings, data, dependencies.copyRate());
             boolean hasLostData = data.isRebuilding();
-            loop.execute(() -> openShard.updatePartitionMap(nextPlan.replicas(), shardSettings, hasLostData));
-        } else if (!nextPlan.isEmpty() || data.file(RowFiles.MARKER_FILE).read() != null) {
+            loop.execute(() -> openShard.updatePartitionMap(nextPlan.hostedReplicas(), shardSettings, hasLostData));
+        } else if (!nextPlan.hostedReplicas().isEmpty()
+                || data.file(RowFiles.MARKER_FILE).read() != null) {
             // The files of earlier groups are opened even if no group is left. Opening them records a restore from a
             // backup now. Otherwise that restore would later suspend the replicas of a namespace that changes to
             // `raft`.
@@ -262,7 +264,7 @@ public final class ConsensusGroups implements AutoCloseable {
         StorageCounters storageCounters = data.counters();
         ShardDependencies shardDependencies = new ShardDependencies(
                 data.identity().node(),
-                plan.replicas(),
+                plan.hostedReplicas(),
                 view -> protocolsOf(view, table),
                 disk,
                 linksOf(dependencies),
@@ -271,6 +273,7 @@ public final class ConsensusGroups implements AutoCloseable {
                         () -> plan,
                         dependencies.broker(),
                         dependencies.tracking(),
+                        dependencies.onKeyChanged(),
                         dependencies.monitors(),
                         table,
                         settings.commands(),
@@ -367,7 +370,7 @@ public final class ConsensusGroups implements AutoCloseable {
                         Runtime.getRuntime().maxMemory()
                                 / LAG_HEAP_DIVISOR
                                 // The groups share the budget equally.
-                                / Math.max(1, plan.replicas().size()),
+                                / Math.max(1, plan.hostedReplicas().size()),
                         TimeUnit.MILLISECONDS.toNanos(settings.farLinkMillis()),
                         Safeguards.ALL),
                 new CallerSettings(

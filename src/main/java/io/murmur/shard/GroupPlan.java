@@ -50,6 +50,11 @@ public final class GroupPlan {
     private final Partitions partitions;
     private final List<NodeId> nodes;
     private final NavigableMap<GroupId, Replicas> replicas = new TreeMap<>();
+
+    /// The plan with the hidden copy of a move in place of its namespace; null if there is no such copy.
+    private final @Nullable GroupPlan hidden;
+
+    private final NavigableMap<GroupId, Replicas> hostedReplicas = new TreeMap<>();
     private final boolean isReplicated;
     private final long tokenFloor;
     private final LookupTable<GroupId, FeedSettings> feeds = new LookupTable<>();
@@ -95,6 +100,12 @@ public final class GroupPlan {
                         Replicas.of(map.replicaSets().get(home), leaderOrder.apply(contacts.get(home))));
             }
         }
+        Namespaces copy = namespaces.hidden();
+        this.hidden = copy == null ? null : new GroupPlan(copy, map, nodes, leaderOrders, tokenFloor);
+        if (hidden != null) {
+            hostedReplicas.putAll(hidden.replicas);
+        }
+        hostedReplicas.putAll(replicas);
         this.isReplicated =
                 replicas.values().stream().anyMatch(group -> group.voters().size() > 1);
     }
@@ -217,8 +228,24 @@ public final class GroupPlan {
 
     /// Returns the namespace that a group belongs to.
     public Namespace namespaceOf(GroupId group) {
+        List<Namespace> byRange = seenBy(group).namespacesByGroupRange;
         int range = group.range(partitions);
-        return range < namespacesByGroupRange.size() ? namespacesByGroupRange.get(range) : DROPPED;
+        return range < byRange.size() ? byRange.get(range) : DROPPED;
+    }
+
+    /// Returns the plan in which keys map to `group`. That is this plan, unless the group belongs to a hidden copy.
+    public GroupPlan seenBy(GroupId group) {
+        return hidden == null || replicas.containsKey(group) ? this : hidden;
+    }
+
+    /// Returns the plan that routes keys to the hidden copy of a move, or null if there is no such copy.
+    public @Nullable GroupPlan hidden() {
+        return hidden;
+    }
+
+    /// Like [#replicas], but includes the groups of a hidden copy.
+    public SortedMap<GroupId, Replicas> hostedReplicas() {
+        return Collections.unmodifiableSortedMap(hostedReplicas);
     }
 
     /// Returns the namespace of a key.

@@ -26,6 +26,11 @@ public final class SessionIndexes implements ReadSession {
         areOthersUnknown = true;
     }
 
+    /// Makes the indexes of the groups that this session has not used unknown.
+    public synchronized void requireLeadersOfOtherGroups() {
+        areOthersUnknown = true;
+    }
+
     @Override
     public synchronized long indexOf(GroupId group) {
         return indexes.getOrDefault(group, areOthersUnknown ? UNKNOWN : 0);

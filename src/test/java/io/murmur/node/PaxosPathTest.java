@@ -99,7 +99,9 @@ final class PaxosPathTest {
         await(
                 "a lock",
                 () -> nodes.ask(2, "KV.LOCK", "locks:door", "ann", "600000").matches("[0-9]+"));
-        nodes.plan(1, "namespace locks protocol=raft").assertIs(1, "the namespace locks has keys");
+        nodes.plan(1, "namespace locks protocol=raft").assertIs(0, "Draft");
+        nodes.plan(1, "commit").assertIs(1, "the namespace locks has keys");
+        nodes.plan(1, "abort").assertIs(0, "Nothing is planned");
         nodes.plan(1, "namespace locks write-quorum=3").assertIs(1, "no meaning with protocol = paxos");
         assertSays(nodes.status(3), 0, "locks paxos");
     }

@@ -44,6 +44,12 @@ final class ProtocolChangePathTest {
         assertSays("The last plan is done", "commit");
     }
 
+    private void assertRefusedForKeys(String settings) {
+        assertSays("Draft: namespace default", "namespace default " + settings);
+        assertSays("the namespace default has keys", "commit");
+        assertSays("Nothing is planned", "abort");
+    }
+
     private void assertReply(String part, String... command) throws IOException {
         try (RawClient client = nodes.connect(1)) {
             String reply = client.ask(command);
@@ -55,7 +61,7 @@ final class ProtocolChangePathTest {
     void changesToRaftAndBackAndAgainAcrossRestarts() throws Exception {
         assertReply(NO_LEADER, "LSET", "k", "0", "a");
         assertReply("OK", "SET", "k", "leaderless");
-        assertSays("the namespace default has keys", "namespace default protocol=raft");
+        assertRefusedForKeys("protocol=raft");
         assertReply("1", "DEL", "k");
         change("protocol=raft");
         assertReply("1", "KV.ONCE", "id", "RPUSH", "k", "a");
@@ -67,7 +73,7 @@ final class ProtocolChangePathTest {
         restart();
         assertReply("[\"a\"]", "LRANGE", "k", "0", "-1");
 
-        assertSays("the namespace default has keys", "namespace default protocol=active");
+        assertRefusedForKeys("protocol=active");
         try (RawClient late = nodes.connect(1)) {
             assertEquals("1", late.ask("DEL", "k"));
             assertEquals("OK", late.ask("MULTI"));
@@ -97,7 +103,7 @@ final class ProtocolChangePathTest {
         assertSays("Draft: namespace default", "namespace default protocol=raft");
         assertSays("the draft has another change", "namespace default protocol=active");
         assertReply("OK", "SET", "k", "kept");
-        assertSays("The last plan has failed: the namespace default has keys", "commit");
+        assertSays("the namespace default has keys", "commit");
         assertReply("kept", "GET", "k");
         assertReply(NO_LEADER, "LSET", "list", "0", "a");
     }

@@ -258,6 +258,7 @@ class ActiveReplicationSimulationTest {
                     TOKEN_EXCEEDS_LAST,
                     TOKEN_FOLLOWS_TIME,
                     KEEP_TOKEN_FLOOR,
+                    SWITCH_IN_OWN_PAUSE,
                     OUTVOTE_NEEDS_NEWEST_LOG,
                     REFUSE_STALE_TOKEN,
                     EVICTION_SPARES_LOCKS,

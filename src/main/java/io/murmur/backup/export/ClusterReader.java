@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -136,7 +137,7 @@ public final class ClusterReader implements AutoCloseable {
             } else if (namespace.isRaft()) {
                 readRaft(namespace, detector);
             } else {
-                readPaged(namespace, detector);
+                readPaged(namespace, detector, false);
             }
         }
         Optional.ofNullable(detector.warning()).ifPresent(warnings::add);
@@ -148,6 +149,22 @@ public final class ClusterReader implements AutoCloseable {
             throw new CommandFailed(
                     ExitCode.FAILURE, "a plan has changed the namespaces meanwhile; run the command again");
         }
+    }
+
+    /// Like [#read(KeySink, KeySink, KeySink)] for one namespace. A leaderless key is read from all its replicas.
+    public void readNamespace(Layout.Namespace namespace, KeySink sink, KeySink fenceSink, KeySink replySink)
+            throws IOException, CommandFailed, InterruptedException {
+        fenceReader = new FenceReader(calls, throttle, fenceSink, new ReplyReader(calls, throttle, replySink));
+        if (namespace.isRaft()) {
+            readRaft(namespace, sink);
+        } else {
+            readPaged(namespace, sink, true);
+        }
+    }
+
+    /// Returns the last fencing token that a namespace has issued so far.
+    public long lastToken(Layout.Namespace namespace) throws IOException, CommandFailed, InterruptedException {
+        return Objects.requireNonNull(fenceReader).lastToken(namespace);
     }
 
     /// Reads the token counter of a namespace that is left out. Its locks may have protected data outside the cluster,
@@ -172,9 +189,9 @@ public final class ClusterReader implements AutoCloseable {
         }
     }
 
-    private void readPaged(Layout.Namespace namespace, KeySink sink)
+    private void readPaged(Layout.Namespace namespace, KeySink sink, boolean asksAllReplicas)
             throws IOException, CommandFailed, InterruptedException {
-        PagedReader reader = new PagedReader(calls, layout, namespace, throttle);
+        PagedReader reader = new PagedReader(calls, layout, namespace, throttle, asksAllReplicas);
         FenceReader paxosFences = namespace.groups().isEmpty() ? null : fenceReader;
         if (paxosFences == null || !paxosFences.replyReader().readPaxos(namespace, sink)) {
             reader.read(sink);

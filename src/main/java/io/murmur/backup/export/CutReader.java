@@ -84,6 +84,22 @@ final class CutReader {
         }
     }
 
+    /// Makes a cut of the only group, and passes one key to `sink` if it exists.
+    void readKey(Key key, KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        long group = groups.getFirst();
+        try {
+            long wallMillis = freeze().getFirst().readMillis();
+            byte[] name = new BytesWriter(key.length()).bytes(key.bytes()).toByteArray();
+            addRows(
+                    group,
+                    wallMillis,
+                    new BytesReader(BackupCalls.bytesOf(sendStepWithArgument(group, CutStep.ROWS, name))),
+                    sink);
+        } finally {
+            var _ = calls.sendOnce("CUT", group, CutStep.END, cutId);
+        }
+    }
+
     private FenceReader.PageSource pagesOf(long group, CutStep step) {
         return previousKey -> previousKey == null
                 ? sendStep(List.of(group), step).getFirst()
@@ -218,7 +234,8 @@ final class CutReader {
     /// Serializes a key with `DUMP` and passes it to the sink. `DUMP` runs in this process, because a large
     /// collection would occupy the leader for too long. A hash whose fields have all expired yields nil, and is
     /// skipped.
-    private void add(Key key, Item item, Workspace keys, KeySink sink) throws IOException, CommandFailed {
+    private void add(Key key, Item item, Workspace keys, KeySink sink)
+            throws IOException, CommandFailed, InterruptedException {
         Reply reply =
                 ENGINE.run(Resp.request(KeyCommands.EXACT_DUMP, key.name()), keys, Client.forDatabase(key.database()));
         if (reply instanceof Reply.Failure failure) {

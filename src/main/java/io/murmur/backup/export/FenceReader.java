@@ -114,7 +114,7 @@ final class FenceReader {
         return lastIssued;
     }
 
-    private void add(Fence fence) throws IOException {
+    private void add(Fence fence) throws IOException, CommandFailed, InterruptedException {
         highestFence = Math.max(highestFence, fence.token());
         DumpedKey entry = fence.toEntry();
         throttle.charge(entry);

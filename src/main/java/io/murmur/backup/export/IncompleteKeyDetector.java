@@ -3,6 +3,7 @@ package io.murmur.backup.export;
 import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.LoadingMark;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.tool.CommandFailed;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ final class IncompleteKeyDetector implements KeySink {
     }
 
     @Override
-    public void rewind() throws IOException {
+    public void rewind() throws IOException, CommandFailed, InterruptedException {
         incompleteCount = incompleteCountAtMark;
         delegate.rewind();
     }
@@ -39,7 +40,7 @@ final class IncompleteKeyDetector implements KeySink {
     }
 
     @Override
-    public void add(DumpedKey key) throws IOException {
+    public void add(DumpedKey key) throws IOException, CommandFailed, InterruptedException {
         if (LoadingMark.isOn(key)) {
             firstIncompleteKey = incompleteCount == 0 ? key.key().toString() : firstIncompleteKey;
             incompleteCount++;

@@ -32,6 +32,7 @@ final class PagedReader {
     private final Layout layout;
     private final Layout.Namespace namespace;
     private final ReadThrottle throttle;
+    private final boolean asksAllReplicas;
 
     /// The number of replicas that a read can skip and still see every acknowledged write. It is the write quorum
     /// minus one.
@@ -43,13 +44,20 @@ final class PagedReader {
     /// The highest value that [#skippedReplicas] was raised to so far.
     private int skippedReplicasMax;
 
-    PagedReader(BackupCalls calls, Layout layout, Layout.Namespace namespace, ReadThrottle throttle) {
+    /// @param asksAllReplicas whether a read must fail rather than skip a replica
+    PagedReader(
+            BackupCalls calls,
+            Layout layout,
+            Layout.Namespace namespace,
+            ReadThrottle throttle,
+            boolean asksAllReplicas) {
+        this.asksAllReplicas = asksAllReplicas;
         this.calls = calls;
         this.layout = layout;
         this.namespace = namespace;
         this.throttle = throttle;
         String writeQuorum = namespace.setting("write-quorum");
-        this.skippableReplicas = writeQuorum.isEmpty() ? 0 : Integer.parseInt(writeQuorum) - 1;
+        this.skippableReplicas = writeQuorum.isEmpty() || asksAllReplicas ? 0 : Integer.parseInt(writeQuorum) - 1;
         this.skippedReplicas = skippableReplicas;
     }
 
@@ -84,7 +92,7 @@ final class PagedReader {
         for (Reply entry : entries) {
             List<Reply> fields = Resp.elements(entry);
             DumpedKey key =
-                    fields.size() == 1 ? readLarge(BackupCalls.bytesOf(fields.getFirst()), part, 1) : keyOf(fields);
+                    fields.size() == 1 ? readLarge(BackupCalls.bytesOf(fields.getFirst()), part) : keyOf(fields);
             if (key != null) {
                 throttle.countKey(key);
                 sink.add(key);
@@ -94,7 +102,7 @@ final class PagedReader {
 
     /// The fields are the key, its expiry time, its `DUMP` payload, its siblings, and optionally their own expiry
     /// times.
-    private static DumpedKey keyOf(List<Reply> fields) {
+    static DumpedKey keyOf(List<Reply> fields) {
         DumpedKey key = new DumpedKey(
                 Key.ofOwned(BackupCalls.bytesOf(fields.get(0))),
                 Resp.number(fields.get(1), DumpedKey.NEVER),
@@ -112,6 +120,11 @@ final class PagedReader {
     }
 
     /// Reads a large collection page by page. Returns null if it has been deleted meanwhile.
+    @Nullable
+    DumpedKey readLarge(byte[] key, int part) throws IOException, CommandFailed, InterruptedException {
+        return readLarge(key, part, 1);
+    }
+
     private @Nullable DumpedKey readLarge(byte[] key, int part, int attempt)
             throws IOException, CommandFailed, InterruptedException {
         JoinedPages joined = new JoinedPages();
@@ -159,7 +172,8 @@ final class PagedReader {
 
     private boolean canSkipAnotherReplica() {
         // Only a leaderless namespace has no groups.
-        return namespace.groups().isEmpty()
+        return !asksAllReplicas
+                && namespace.groups().isEmpty()
                 && layout.replicas() - skippedReplicas > Quorums.majorityOf(layout.replicas());
     }
 }

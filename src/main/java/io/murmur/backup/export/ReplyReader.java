@@ -108,7 +108,8 @@ final class ReplyReader {
 
     /// The fields are the key, its expiry time (negative for none), its `DUMP` payload (nil if the key does not
     /// exist), and its replies.
-    private void addRegister(List<Reply> fields, KeySink keySink) throws IOException {
+    private void addRegister(List<Reply> fields, KeySink keySink)
+            throws IOException, CommandFailed, InterruptedException {
         Key key = Key.ofOwned(BackupCalls.bytesOf(fields.get(0)));
         if (fields.get(2) instanceof Reply.Bulk payload) {
             long expiresAt = Resp.number(fields.get(1), -1);
@@ -123,7 +124,7 @@ final class ReplyReader {
         }
     }
 
-    private void add(ReplyEntry replies) throws IOException {
+    private void add(ReplyEntry replies) throws IOException, CommandFailed, InterruptedException {
         DumpedKey entry = replies.toEntry();
         throttle.charge(entry);
         sink.add(entry);

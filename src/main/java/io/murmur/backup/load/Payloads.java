@@ -88,13 +88,17 @@ public final class Payloads {
 
     /// Returns whether the key, or every field of it, has expired.
     public static boolean hasExpired(DumpedKey key, long nowMillis) {
-        return key.lastExpiresAt() <= nowMillis
-                || (DumpWriter.mayHaveExpiringFields(key.payload().bytes())
+        return endOf(key) <= nowMillis;
+    }
+
+    /// Returns the time at which the key, or the last of its fields, expires.
+    public static long endOf(DumpedKey key) {
+        return DumpWriter.mayHaveExpiringFields(key.payload().bytes())
                         && decodeOrNull(key.payload().bytes())
                                 instanceof Content.ExpiringHash(var allFields, var expiryTimes)
-                        // Every field has an expiry time, and even the latest of these times has passed.
                         && expiryTimes.size() == allFields.size()
-                        && Collections.max(expiryTimes.values()) <= nowMillis);
+                ? Math.min(key.lastExpiresAt(), Collections.max(expiryTimes.values()))
+                : key.lastExpiresAt();
     }
 
     /// Returns whether two payloads hold the same value, regardless of their encodings and expired fields.

@@ -47,6 +47,7 @@ public final class TargetCluster {
     private final boolean hasStaleReads;
     private final boolean hasLeaderlessCommands;
     private final boolean hasPipelinedRestore;
+    private final long moveRun;
 
     private TargetCluster(
             Address firstAddress,
@@ -56,6 +57,7 @@ public final class TargetCluster {
             ClusterTime time,
             Reply topology,
             Reply configReply) {
+        this.moveRun = 0;
         this.login = login;
         this.retryTimeout = retryTimeout;
         this.databases = databases;
@@ -75,6 +77,32 @@ public final class TargetCluster {
                 .map(namespace -> (namespace.name() + ":").getBytes(StandardCharsets.UTF_8))
                 .toList();
         this.valueBytesMax = (int) Resp.number(Resp.field(configReply, "proto-max-bulk-len"), VALUE_BYTES_ASSUMED);
+    }
+
+    private TargetCluster(TargetCluster visible, TargetNamespace copy, long moveRun) {
+        this.moveRun = moveRun;
+        this.namespaces = visible.namespaces.stream()
+                .map(namespace -> namespace.name().equals(copy.name()) ? copy : namespace)
+                .toList();
+        this.addresses = visible.addresses;
+        this.login = visible.login;
+        this.retryTimeout = visible.retryTimeout;
+        this.prefixes = visible.prefixes;
+        this.time = visible.time;
+        this.databases = visible.databases;
+        this.valueBytesMax = visible.valueBytesMax;
+        this.writeLimits = visible.writeLimits;
+        this.hasStaleReads = visible.hasStaleReads;
+        this.hasLeaderlessCommands = visible.hasLeaderlessCommands;
+        this.hasPipelinedRestore = visible.hasPipelinedRestore;
+    }
+
+    /// Returns the cluster as a move of keys writes to it.
+    ///
+    /// @param copy takes the place of the namespace with its name
+    /// @param run the run whose hidden copy [#session] uses, or 0 if the result only serves to check keys
+    public TargetCluster withHiddenCopy(TargetNamespace copy, long run) {
+        return new TargetCluster(this, copy, run);
     }
 
     /// Discovers the cluster that a node belongs to. Sessions use the login and the timeout of the given client.
@@ -153,7 +181,7 @@ public final class TargetCluster {
 
     /// Returns a new session, which connects on first use.
     public TargetSession session() {
-        return new TargetSession(addresses, login, retryTimeout, hasStaleReads, time);
+        return new TargetSession(addresses, login, retryTimeout, hasStaleReads, time, moveRun);
     }
 
     /// Returns the time on the reachable node whose clock is furthest behind, in microseconds since 1970.

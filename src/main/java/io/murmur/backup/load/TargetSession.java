@@ -56,6 +56,7 @@ public final class TargetSession implements AutoCloseable {
     private final boolean hasStaleReads;
 
     private final ClusterTime time;
+    private final long moveRun;
     private final String operationId = UUID.randomUUID().toString();
     /// The databases for which `SELECT` has succeeded on the current connection.
     private final BitSet verifiedDatabases = new BitSet();
@@ -69,6 +70,18 @@ public final class TargetSession implements AutoCloseable {
 
     TargetSession(
             List<Address> addresses, RedisLogin login, Duration retryTimeout, boolean hasStaleReads, ClusterTime time) {
+        this(addresses, login, retryTimeout, hasStaleReads, time, 0);
+    }
+
+    /// @param moveRun the run of a move to whose hidden copy the commands go, or 0
+    TargetSession(
+            List<Address> addresses,
+            RedisLogin login,
+            Duration retryTimeout,
+            boolean hasStaleReads,
+            ClusterTime time,
+            long moveRun) {
+        this.moveRun = moveRun;
         this.time = time;
         this.hasStaleReads = hasStaleReads;
         this.addresses = addresses;
@@ -264,6 +277,7 @@ public final class TargetSession implements AutoCloseable {
             database = 0;
             verifiedDatabases.clear();
             verifiedDatabases.set(0);
+            chooseHiddenCopy(open);
             chooseLinearizableReads(open);
         }
         return open;
@@ -278,6 +292,17 @@ public final class TargetSession implements AutoCloseable {
             throw new IOException(failure.text());
         } else if (hasStaleReads) {
             throwIfError("KV.READS, which is needed because a namespace has stale reads", reply);
+        }
+    }
+
+    private void chooseHiddenCopy(RedisConnection open) throws IOException, CommandFailed {
+        if (moveRun != 0 && open.call("KV.MOVE", "TARGET", Long.toString(moveRun)) instanceof Reply.Failure failure) {
+            // A later command on this connection would change the keys that clients use.
+            close();
+            if (isConnectionLimit(failure)) {
+                throw new IOException(failure.text());
+            }
+            throw new CommandFailed(ExitCode.FAILURE, KeyNames.maskControlCharacters(failure.message()));
         }
     }
 
@@ -334,6 +359,7 @@ public final class TargetSession implements AutoCloseable {
                         ExitCode.FAILURE,
                         "a size limit has no room for more keys; raise size-max with murmur plan, and run the command"
                                 + " again. The cluster has replied: " + failure.text());
+            case "MOVEENDED" -> throw new CommandFailed(ExitCode.FAILURE, failure.message());
             case "NOAUTH" -> throw CommandFailed.loginRefused(describeRefusal(failure.text()));
             case "NOPERM" -> throw new CommandFailed(ExitCode.FAILURE, describeRefusal(failure.text()));
             default -> reply;

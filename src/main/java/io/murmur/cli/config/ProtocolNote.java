@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// Builds the note that `murmur config check` prints about the protocol of the default namespace. The note matters
-/// because the protocol is hard to change once the namespace has keys.
+/// because the protocol takes longer to change once the namespace has keys.
 final class ProtocolNote {
 
     private static final String PROTOCOL_KEY = "murmur.namespaces.default.protocol";
@@ -30,9 +30,8 @@ final class ProtocolNote {
         return List.of(
                 PROTOCOL_KEY + (isSetExplicitly ? " is " : " is not set, so it is ")
                         + protocol.name().toLowerCase(Locale.ROOT) + ": " + describe(protocol),
-                "Once the cluster is formed, murmur plan namespace changes to or from raft or paxos only while the"
-                        + " namespace has no keys. This setting is then ignored; murmur status shows the protocols in"
-                        + " use.");
+                "Once the cluster is formed, only murmur plan changes the protocol, which may have to copy all keys."
+                        + " This setting is then ignored; murmur status shows the protocols in use.");
     }
 
     private static String describe(ReplicationProtocol protocol) {

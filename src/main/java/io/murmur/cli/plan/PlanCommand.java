@@ -1,5 +1,6 @@
 package io.murmur.cli.plan;
 
+import io.murmur.backup.load.ProgressLine;
 import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.config.BadSettings;
 import io.murmur.server.http.status.PlanDocument;
@@ -73,6 +74,8 @@ import picocli.CommandLine.Spec;
             "",
             "These actions take effect immediately:",
             "  commit                       execute the draft, and show its progress",
+            "  check                        list the keys that a new protocol cannot hold",
+            "  commit --move-keys           the same, if keys move to another protocol",
             "  watch                        show the progress until the plan has ended",
             "  pause, resume                stop starting new moves, or continue",
             "  abort                        discard the draft; if none, end the running plan",
@@ -87,7 +90,8 @@ public final class PlanCommand implements Callable<Integer> {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
-    private static final String COMMIT = "commit";
+    static final String COMMIT = "commit";
+    static final String CHECK = "check";
     private static final String WATCH = "watch";
 
     @Spec
@@ -112,6 +116,9 @@ public final class PlanCommand implements Callable<Integer> {
 
     @ArgGroup(validate = false, heading = "%nOptions of apply:%n")
     private @Nullable ApplyOptions applyOptions;
+
+    @ArgGroup(validate = false, heading = "%nOptions for moving keys:%n")
+    private @Nullable MoveOptions moveOptions;
 
     @Mixin
     private final NodeAddressOptions nodeOptions;
@@ -140,7 +147,20 @@ public final class PlanCommand implements Callable<Integer> {
             if (action.equals("token")) {
                 out.print(new String(client.post(actionPath(plan)), StandardCharsets.UTF_8));
                 return ExitCode.OK;
-            } else if (!action.isEmpty() && !action.equals(WATCH)) {
+            } else if (action.equals(CHECK) || (moveOptions != null && MoveOptions.isNeededBy(plan))) {
+                Objects.requireNonNullElseGet(moveOptions, MoveOptions::new)
+                        .run(
+                                client,
+                                plan,
+                                new ProgressLine(
+                                        isJson
+                                                ? Objects.requireNonNull(spec)
+                                                        .commandLine()
+                                                        .getErr()
+                                                : out,
+                                        isTerminal && !isJson));
+                plan = client.get(PATH, StatusJson::readPlan);
+            } else if (!action.isEmpty() && !action.equals(WATCH) && (moveOptions == null || plan.move() == null)) {
                 plan = client.post(actionPath(plan), StatusJson::readPlan);
             }
             boolean shouldWatch =
@@ -168,7 +188,7 @@ public final class PlanCommand implements Callable<Integer> {
 
     private void requireArguments() {
         boolean isCountValid = switch (action) {
-            case "", COMMIT, WATCH, "pause", "resume", "abort", "token", "balance" -> arguments.isEmpty();
+            case "", COMMIT, CHECK, WATCH, "pause", "resume", "abort", "token", "balance" -> arguments.isEmpty();
             case "join" -> true;
             case "leave", "namespace" -> !arguments.isEmpty();
             case "database" -> arguments.size() >= 2;
@@ -183,6 +203,8 @@ public final class PlanCommand implements Callable<Integer> {
             throw usageError("--lost can be used only with leave and unlink.");
         } else if (applyOptions != null && !action.equals(APPLY)) {
             throw usageError("The options of apply cannot be used with other actions.");
+        } else if (moveOptions != null && moveOptions.problemWith(action) != null) {
+            throw usageError(Objects.requireNonNull(moveOptions.problemWith(action)));
         } else if (action.equals(APPLY) && (isJson || noWatch)) {
             throw usageError("--json and --no-watch cannot be used with apply.");
         }

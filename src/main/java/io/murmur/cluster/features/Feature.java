@@ -217,7 +217,10 @@ public enum Feature {
     LINKED_RENEWALS(20),
 
     /// A namespace can have `access = read-only`.
-    READ_ONLY(20);
+    READ_ONLY(20),
+
+    /// A plan can move the keys of a namespace to another protocol.
+    KEY_MOVES(20);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 20;

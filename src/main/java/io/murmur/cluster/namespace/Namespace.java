@@ -70,7 +70,7 @@ public record Namespace(
                 limit,
                 false,
                 Retention.OFF,
- Access.READ_WRITE);
+                Access.READ_WRITE);
     }
 
     /// Creates a namespace with automatic placement, linearizable reads and no size limit.
@@ -164,7 +164,8 @@ public record Namespace(
                 next,
                 limit,
                 hasBestEffortConditions,
-                changes, access);
+                changes,
+                access);
     }
 
     /// Returns a copy with another size limit.
@@ -183,7 +184,8 @@ public record Namespace(
                 locality,
                 next,
                 hasBestEffortConditions,
-                changes, access);
+                changes,
+                access);
     }
 
     /// Returns a copy with `conditions = best-effort` if `allowed`, and otherwise with `conditions = off`.
@@ -202,7 +204,8 @@ public record Namespace(
                 locality,
                 limit,
                 allowed,
-                changes, access);
+                changes,
+                access);
     }
 
     public Namespace withChanges(Retention next) {
@@ -220,11 +223,70 @@ public record Namespace(
                 locality,
                 limit,
                 hasBestEffortConditions,
-                next, access);
+                next,
+                access);
     }
 
     public Namespace withAccess(Access next) {
-        return new Namespace(name, writeQuorum, readQuorum, conflict, synced, protocol, repair, sloppy, together, commit, locality, limit, hasBestEffortConditions, changes, next);
+        return new Namespace(
+                name,
+                writeQuorum,
+                readQuorum,
+                conflict,
+                synced,
+                protocol,
+                repair,
+                sloppy,
+                together,
+                commit,
+                locality,
+                limit,
+                hasBestEffortConditions,
+                changes,
+                next);
+    }
+
+    public boolean isHidden() {
+        return access == Access.HIDDEN;
+    }
+
+    /// Returns the settings of the hidden copy that becomes this `raft` or `paxos` namespace.
+    Namespace asHiddenGroups() {
+        return withAccess(Access.HIDDEN).withLimit(SizeLimit.NONE).withChanges(Retention.OFF);
+    }
+
+    /// Returns the settings of a leaderless hidden copy. Each write waits for all replicas, so that it also replaces
+    /// a failed attempt that reached only one, and so that any read quorum finds it after the switch.
+    Namespace asHiddenLeaderless(int replicas) {
+        return new Namespace(
+                        name,
+                        replicas,
+                        replicas,
+                        conflict,
+                        true,
+                        ReplicationProtocol.ACTIVE,
+                        ReadRepair.BLOCKING,
+                        false)
+                .withAccess(Access.HIDDEN);
+    }
+
+    Namespace withoutSloppyQuorums() {
+        return new Namespace(
+                name,
+                writeQuorum,
+                readQuorum,
+                conflict,
+                synced,
+                protocol,
+                repair,
+                false,
+                together,
+                commit,
+                locality,
+                limit,
+                hasBestEffortConditions,
+                changes,
+                access);
     }
 
     public boolean isReadOnly() {

@@ -33,6 +33,11 @@ public final class Namespaces implements NamespaceSource {
     /// The bounds of each namespace, in the order of [#all]. Empty unless a plan changes the rules.
     private final List<QuorumBounds> planBounds;
 
+    private final long switches;
+    private final @Nullable KeyMove move;
+    private final @Nullable Namespaces hidden;
+    private final boolean hasHiddenLeaderless;
+
     /// Creates the set of namespaces.
     ///
     /// @param defaultNamespace the default namespace
@@ -56,6 +61,25 @@ public final class Namespaces implements NamespaceSource {
             @Nullable String reserved,
             List<SizeLimit> databaseLimits,
             List<QuorumBounds> planBounds) {
+        this(defaultNamespace, named, groupRanges, homeIndexes, reserved, databaseLimits, planBounds, null, null, 0);
+    }
+
+    private Namespaces(
+            Namespace defaultNamespace,
+            List<Namespace> named,
+            List<Integer> groupRanges,
+            List<Integer> homeIndexes,
+            @Nullable String reserved,
+            List<SizeLimit> databaseLimits,
+            List<QuorumBounds> planBounds,
+            @Nullable KeyMove move,
+            @Nullable Namespaces hidden,
+            long switches) {
+        this.switches = switches;
+        this.move = move;
+        this.hidden = hidden;
+        this.hasHiddenLeaderless =
+                hidden != null && hidden.all.stream().anyMatch(copy -> copy.isHidden() && copy.isLeaderless());
         this.planBounds = List.copyOf(planBounds);
         this.databaseLimits = List.copyOf(databaseLimits);
         this.groupRanges = List.copyOf(groupRanges);
@@ -65,7 +89,8 @@ public final class Namespaces implements NamespaceSource {
         this.named = List.copyOf(named);
         this.all =
                 Stream.concat(Stream.of(defaultNamespace), this.named.stream()).toList();
-        this.firstReadOnly = all.stream().filter(Namespace::isReadOnly).findFirst().orElse(null);
+        this.firstReadOnly =
+                all.stream().filter(Namespace::isReadOnly).findFirst().orElse(null);
         // A reserved namespace that exists is found by its index. One that is being added is found by its prefix.
         this.reservedIndex = all.stream().map(Namespace::name).toList().indexOf(reserved);
         this.reservedPrefix = reserved == null || reservedIndex >= 0 ? null : prefixOf(reserved);
@@ -99,6 +124,84 @@ public final class Namespaces implements NamespaceSource {
                                 .reduce(QuorumBounds::weakest)
                                 .orElse(QuorumBounds.UNKNOWN))
                         .toList());
+    }
+
+    /// Returns a copy for the time during which a plan moves the keys of a namespace.
+    ///
+    /// @param planned the namespaces at the end of that plan
+    public Namespaces whileMoving(KeyMove keyMove, Namespaces planned, int replicas) {
+        int index = all.stream().map(Namespace::name).toList().indexOf(keyMove.namespace());
+        Namespace target = planned.all.get(index);
+        Namespaces copy = null;
+        if (keyMove.hasLeaderlessSide() && !all.get(index).isLeaderless()) {
+            copy = planned.replacing(index, target.asHiddenLeaderless(replicas), null, null);
+        } else if (!keyMove.isDecided()) {
+            copy = planned.replacing(index, target.asHiddenGroups(), null, null);
+        }
+        // The move reads only replicas, so it would miss a write that a fallback node holds.
+        return replacing(
+                index, keyMove.isDecided() ? all.get(index) : all.get(index).withoutSloppyQuorums(), keyMove, copy);
+    }
+
+    private Namespaces replacing(int index, Namespace namespace, @Nullable KeyMove keyMove, @Nullable Namespaces copy) {
+        List<Namespace> next = new ArrayList<>(all);
+        next.set(index, namespace);
+        return new Namespaces(
+                next.getFirst(),
+                next.subList(1, next.size()),
+                groupRanges,
+                homeIndexes,
+                null,
+                databaseLimits,
+                planBounds,
+                keyMove,
+                copy,
+                switches);
+    }
+
+    /// Returns a copy that knows how many moves of keys have reached their switch.
+    public Namespaces afterSwitches(long count) {
+        return new Namespaces(
+                defaultNamespace,
+                named,
+                groupRanges,
+                homeIndexes,
+                hasReserved() ? reserved : null,
+                databaseLimits,
+                planBounds,
+                move,
+                hidden,
+                count);
+    }
+
+    /// Returns a number that grows whenever a move has put the keys of a namespace into other groups or partitions.
+    public long switches() {
+        return switches;
+    }
+
+    /// Returns the move that is in progress, or null if there is none.
+    public @Nullable KeyMove move() {
+        return move;
+    }
+
+    /// Returns whether a key is in the namespace of a move that is not decided yet.
+    public boolean isMoving(Key key) {
+        return move != null && !move.isDecided() && of(key).name().equals(move.namespace());
+    }
+
+    /// Returns the same namespaces with the hidden copy in place of the moving one, or null if there is no such copy.
+    public @Nullable Namespaces hidden() {
+        return hidden;
+    }
+
+    /// Returns whether leaderless replicas may hold keys that clients must not see.
+    public boolean hasHiddenLeaderless() {
+        return hasHiddenLeaderless;
+    }
+
+    /// Returns the namespaces as the leaderless coordinators and replicas see them.
+    public Namespaces forLeaderless() {
+        return hidden != null && hasHiddenLeaderless() ? hidden : this;
     }
 
     /// Returns the bounds of the namespace called `name`, if there is one.

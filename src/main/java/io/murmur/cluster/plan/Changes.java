@@ -43,7 +43,13 @@ final class Changes {
         Changes changes = new Changes(nextEpoch);
         for (Planning.Change change : nextEpoch.draft) {
             FormedCluster.Rules rules = change.rules();
-            if (rules != null && runningPlan != null) {
+            if (nextEpoch.lastEpoch.keyMove() != null
+                    && change.kind() != Planning.Kind.LOSE
+                    && change.kind() != Planning.Kind.REPLACE) {
+                throw new PlanRefused(
+                        "the keys of a namespace are being moved; wait for that with murmur plan watch, or end it with"
+                                + " murmur plan abort");
+            } else if (rules != null && runningPlan != null) {
                 throw new PlanRefused("replicas and namespaces change only while no other plan runs");
             } else if (rules != null && !targetRules.equals(nextEpoch.rules)) {
                 throw new PlanRefused("a plan changes the replicas, one namespace or one database, and the draft"
@@ -60,8 +66,7 @@ final class Changes {
         } else if (runningPlan == null && !targetRules.equals(nextEpoch.rules)) {
             // Raise the epoch of every partition, so that no operation that began with only the old quorums can
             // succeed.
-            nextEpoch.replicaSets.replaceAll(replicaSet -> new PartitionMap.ReplicaSet(
-                    nextEpoch.lastEpoch.epoch() + 1, replicaSet.nodes(), replicaSet.move()));
+            nextEpoch.raisePartitionEpochs();
         }
         nextEpoch.planTowards(nextEpoch.draft, targetRules);
         nextEpoch.draft.clear();

@@ -6,6 +6,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.durable.RepairRecord;
+import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.cluster.ring.ContactOrder;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
@@ -35,6 +36,7 @@ final class NextEpoch {
     String outcome;
     RepairRecord repairs;
     long tokenFloor;
+    long switches;
 
     NextEpoch(FormedCluster lastEpoch, Viewpoint viewpoint) {
         this.lastEpoch = lastEpoch;
@@ -50,6 +52,7 @@ final class NextEpoch {
         this.outcome = lastEpoch.planning().outcome();
         this.repairs = lastEpoch.planning().repairs();
         this.tokenFloor = lastEpoch.planning().tokenFloor();
+        this.switches = lastEpoch.planning().switches();
         this.replicaSets = ContactOrder.replicaSetsOf(lastEpoch.partitionMap());
     }
 
@@ -78,6 +81,15 @@ final class NextEpoch {
         return member;
     }
 
+    long number() {
+        return lastEpoch.epoch() + 1;
+    }
+
+    /// Gives every partition this epoch, so that replicas refuse the requests of earlier ones.
+    void raisePartitionEpochs() {
+        replicaSets.replaceAll(set -> new PartitionMap.ReplicaSet(number(), set.nodes(), set.move()));
+    }
+
     PartitionMap map() {
         return new PartitionMap(lastEpoch.epoch() + 1, lastEpoch.partitionMap().partitions(), replicaSets);
     }
@@ -91,8 +103,14 @@ final class NextEpoch {
 
     /// Starts a plan, or gives the running plan a new target. Moves that are in progress continue.
     ///
-    /// @param targetRules the rules at the end of the plan
-    void planTowards(List<Planning.Change> changes, FormedCluster.Rules targetRules) {
+    /// @param wantedRules the rules at the end of the plan
+    void planTowards(List<Planning.Change> changes, FormedCluster.Rules wantedRules) {
+        KeyMove keyMove = lastEpoch.keyMove();
+        if (keyMove != null && !keyMove.isDecided()) {
+            // The mover relies on the members that it has begun with.
+            KeyMoves.cancel(this);
+        }
+        FormedCluster.Rules targetRules = keyMove == null ? wantedRules : rules;
         List<Placement.Member> dataNodes = Stream.concat(
                         members.values().stream().filter(member -> member.state() == State.ACTIVE),
                         awaitingReplacement().stream().map(Lost::member))
@@ -127,7 +145,8 @@ final class NextEpoch {
                         : members.values().stream().map(Member::node).toList(),
                 movesDone + Moves.remainingMoves(map(), target),
                 previous == null ? viewpoint.wallMillis() : previous.begunMillis(),
-                previous != null && previous.isPaused());
+                previous != null && previous.isPaused(),
+                previous == null ? null : previous.keyMove());
     }
 
     /// Substitutes the replacements for the lost nodes in `nodes`, and returns the list.
@@ -162,7 +181,7 @@ final class NextEpoch {
                 new FormedCluster.Stewards(
                         chooseStewards(map.nodes()), 0, lastEpoch.stewards().recovery()),
                 lost,
-                new Planning(draft, plan, outcome, repairs.withRemoved(stillRemoved()), tokenFloor),
+                new Planning(draft, plan, outcome, repairs.withRemoved(stillRemoved()), tokenFloor, switches),
                 lastEpoch.placement(),
                 lastEpoch.functions(),
                 lastEpoch.links());

@@ -6,6 +6,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster.Lost;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
 import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.machine.NodeId;
@@ -114,6 +115,10 @@ public final class Orders {
     /// Pauses or resumes the running plan. While it is paused, no further move begins.
     public static FormedCluster pause(FormedCluster lastEpoch, Viewpoint viewpoint, boolean shouldPause) {
         NextEpoch nextEpoch = new NextEpoch(lastEpoch, viewpoint);
+        KeyMove keyMove = lastEpoch.keyMove();
+        if (keyMove != null && !keyMove.isDecided()) {
+            throw new PlanRefused("a move of keys cannot be paused; murmur plan abort ends it");
+        }
         nextEpoch.plan = requireRunningPlan(nextEpoch).withPaused(shouldPause);
         return nextEpoch.build();
     }
@@ -135,6 +140,13 @@ public final class Orders {
             return nextEpoch.build();
         }
         Planning.Plan plan = requireRunningPlan(nextEpoch);
+        KeyMove keyMove = plan.keyMove();
+        if (keyMove != null && keyMove.isDecided()) {
+            throw new PlanRefused("the move of " + keyMove.namespace() + " is already "
+                    + keyMove.phase().word() + ". The plan ends when the unused copy of its keys is deleted");
+        } else if (keyMove != null) {
+            return KeyMoves.cancel(lastEpoch, viewpoint, keyMove.run());
+        }
         for (Lost lostNode : nextEpoch.lost) {
             if (lastEpoch.partitionMap().involves(lostNode.member().node())) {
                 throw new PlanRefused(lostNode.member().name()
@@ -149,7 +161,7 @@ public final class Orders {
                 (_, member) -> member.withState(holders.contains(member.node()) ? State.ACTIVE : State.WAITING));
         FormedCluster.Rules currentRules = nextEpoch.rules;
         if (nextEpoch.replicaSets.stream().allMatch(set -> set.nodes().size() == currentRules.replicas())) {
-            nextEpoch.endPlan("The last plan was aborted: " + Steps.describe(plan) + ".");
+            nextEpoch.endPlan(Steps.ABORTED + Steps.describe(plan) + ".");
         } else {
             // Some partitions already have the new number of replicas. Pretend that the plan's rules are active, and
             // start a plan back to the old ones.
@@ -172,6 +184,10 @@ public final class Orders {
                 .findFirst()
                 .orElse(null);
         requireNewNode(applicant, lastEpoch);
+        if (lastEpoch.keyMove() != null && predecessor == null) {
+            // The mover would not wait for the commands of the new node's clients.
+            throw new PlanRefused("the keys of a namespace are being moved; " + name + " joins afterwards");
+        }
         Member removed = Repairs.removedMemberFor(applicant, lastEpoch, viewpoint);
         if (predecessor == null && removed == null && !applicant.hasToken()) {
             throw new PlanRefused("murmur.cluster.join-token of " + name + " is missing, or not that of this cluster;"

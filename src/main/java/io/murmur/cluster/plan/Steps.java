@@ -4,6 +4,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
 import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.machine.NodeId;
@@ -21,10 +22,14 @@ import org.jspecify.annotations.Nullable;
 /// 2. If the plan changes the rules, each member catches up in all its partitions.
 /// 3. If a namespace is added or removed, or changes its protocol, one node searches it for keys.
 /// 4. The leaving nodes remove themselves, and the plan ends.
+///
+/// In a plan that moves keys, the phases of [KeyMoves] take the place of the search.
 public final class Steps {
 
     /// The prefix of the outcome message of a plan that has completed.
     public static final String DONE = "The last plan is done: ";
+
+    static final String ABORTED = "The last plan was aborted: ";
 
     /// The result of the search for keys in the reserved namespace.
     public enum KeySearchResult {
@@ -41,7 +46,13 @@ public final class Steps {
     /// @param emptyEpoch the last epoch in which the node held no rows for other nodes
     /// @param keySearch the result of the node's search so far, see [#mustSearchForKeys]
     /// @param lastToken the highest fencing token that the searched namespace has issued, or 0
-    public record NodeProgress(Moves.Done done, long emptyEpoch, KeySearchResult keySearch, long lastToken) {
+    /// @param mayHoldCommands whether a mover has recently asked this node to hold back commands
+    public record NodeProgress(
+            Moves.Done done, long emptyEpoch, KeySearchResult keySearch, long lastToken, boolean mayHoldCommands) {
+
+        public NodeProgress(Moves.Done done, long emptyEpoch, KeySearchResult keySearch, long lastToken) {
+            this(done, emptyEpoch, keySearch, lastToken, false);
+        }
 
         /// Creates the progress of a node that has found no fencing token.
         public NodeProgress(Moves.Done done, long emptyEpoch, KeySearchResult keySearch) {
@@ -66,6 +77,19 @@ public final class Steps {
         return plan != null
                 && plan.awaited().isEmpty()
                 && formed.reservedNamespace() != null
+                && formed.nodes().getFirst().equals(node);
+    }
+
+    /// Returns whether a node has to delete the leaderless keys of a hidden copy. It reports the end of that as
+    /// [KeySearchResult#FREE].
+    public static boolean mustSweep(FormedCluster formed, NodeId node) {
+        Planning.Plan plan = formed.planning().plan();
+        KeyMove move = formed.keyMove();
+        return plan != null
+                && move != null
+                && move.waitsForSweep()
+                && plan.awaited().isEmpty()
+                && Moves.remainingMoves(formed.partitionMap(), plan.target()) == 0
                 && formed.nodes().getFirst().equals(node);
     }
 
@@ -111,7 +135,8 @@ public final class Steps {
             awaited.retainAll(lastEpoch.nodes());
             // The search for keys asks only replicas, so it would miss rows that this node holds for others. The
             // epoch of each partition is that of the commit, or a later one.
-            boolean mayHideKeys = lastEpoch.reservedNamespace() != null && progress.emptyEpoch() < map.epochOf(0);
+            boolean mayHideKeys = (lastEpoch.reservedNamespace() != null || plan.keyMove() != null)
+                    && progress.emptyEpoch() < map.epochOf(0);
             if (mustCatchUpAll(lastEpoch, self) && hasCaughtUpAll(map, self, progress) && !mayHideKeys) {
                 awaited.remove(self);
             }
@@ -147,7 +172,11 @@ public final class Steps {
                 || !next.awaitingReplacement().isEmpty()
                 || next.members.values().stream().anyMatch(member -> member.state() == State.LEAVING);
         String reserved = next.lastEpoch.reservedNamespace();
-        if (isUnfinished || (reserved != null && keySearch == KeySearchResult.UNKNOWN)) {
+        KeyMove keyMove = plan.keyMove();
+        if (keyMove != null) {
+            KeyMoves.advance(next, keyMove, !isUnfinished, progress);
+            return;
+        } else if (isUnfinished || (reserved != null && keySearch == KeySearchResult.UNKNOWN)) {
             return;
         }
         if (reserved != null && keySearch == KeySearchResult.USED) {

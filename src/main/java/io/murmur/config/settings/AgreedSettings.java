@@ -48,7 +48,10 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
                 overruled.add(messageFor(difference));
             }
         }
-        return new AgreedSettings(ClusterRules.effectiveNamespaces(formed), overruled);
+        return new AgreedSettings(
+                ClusterRules.effectiveNamespaces(formed)
+                        .afterSwitches(formed.planning().switches()),
+                overruled);
     }
 
     private static boolean isMissingNamespace(TermsDifference difference) {

@@ -1,6 +1,5 @@
 package io.murmur.config.settings;
 
-import io.murmur.cluster.namespace.Access;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
@@ -10,11 +9,14 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.namespace.Access;
 import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.ReplicationProtocol;
+import io.murmur.cluster.plan.KeyMoves;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.config.BadSettings;
 import io.murmur.config.ConfigReader;
@@ -53,7 +55,11 @@ public final class ClusterRules {
     static Namespaces effectiveNamespaces(FormedCluster formed) throws BadSettings {
         Namespaces current = read(formed.rules());
         FormedCluster.Rules next = formed.nextRules();
-        if (next == null) {
+        KeyMove move = formed.keyMove();
+        if (move != null) {
+            return current.whileMoving(
+                    move, next == null ? current : read(next), formed.rules().replicas());
+        } else if (next == null) {
             return current;
         }
         Namespaces planned = read(next);
@@ -78,7 +84,7 @@ public final class ClusterRules {
                     namespace.limit(),
                     namespace.hasBestEffortConditions(),
                     namespace.changes(),
- plannedNamespace.isReadOnly() ? Access.READ_ONLY : namespace.access()));
+                    plannedNamespace.isReadOnly() ? Access.READ_ONLY : namespace.access()));
         }
         return new GroupNumbering(formed.rules().settings())
                 .applyTo(new Namespaces(merged.getFirst(), merged.subList(1, merged.size())))
@@ -161,10 +167,19 @@ public final class ClusterRules {
             List<Map<String, String>> databases,
             int replicas,
             FormedCluster.Rules before) {
+        return rulesOf(values, databases, replicas, before, new GroupNumbering(before.settings()));
+    }
+
+    private static FormedCluster.Rules rulesOf(
+            Map<String, Map<String, String>> values,
+            List<Map<String, String>> databases,
+            int replicas,
+            FormedCluster.Rules before,
+            GroupNumbering numbering) {
         try {
             String suffix = before.settings().endsWith(SettingsText.WITH_DATABASES) ? SettingsText.WITH_DATABASES : "";
             String canonical = read(values, databases, replicas).canonical();
-            var rules = new FormedCluster.Rules(replicas, withGroupNumbers(canonical, before) + suffix);
+            var rules = new FormedCluster.Rules(replicas, withGroupNumbers(canonical, before, numbering) + suffix);
             if (rules.settings().length() > ClusterTerms.SETTINGS_LENGTH_MAX) {
                 throw new PlanRefused("the settings of all namespaces must not exceed "
                         + ClusterTerms.SETTINGS_LENGTH_MAX + " characters");
@@ -176,8 +191,7 @@ public final class ClusterRules {
     }
 
     /// Returns the settings text after a change, with the numbers of the groups.
-    private static String withGroupNumbers(String canonical, FormedCluster.Rules before) {
-        GroupNumbering numbering = new GroupNumbering(before.settings());
+    private static String withGroupNumbers(String canonical, FormedCluster.Rules before, GroupNumbering numbering) {
         var after = new FormedCluster.Rules(before.replicas(), canonical);
         String changedNamespace = before.storedDifferentlyBy(after);
         if (changedNamespace != null && after.hasNamespace(changedNamespace)) {
@@ -186,6 +200,15 @@ public final class ClusterRules {
             numbering.remove(changedNamespace);
         }
         return numbering.addTo(canonical);
+    }
+
+    /// Returns the rules for a new run of a move to `target`, whose groups get numbers that were never used.
+    public static KeyMoves.RunRules forNewRun(FormedCluster.Rules current, FormedCluster.Rules target) {
+        GroupNumbering numbering = new GroupNumbering(current.settings());
+        numbering.skipRange();
+        return new KeyMoves.RunRules(
+                rulesOf(valuesOf(current), databaseValuesOf(current), current.replicas(), current, numbering),
+                rulesOf(valuesOf(target), databaseValuesOf(target), target.replicas(), current));
     }
 
     /// Returns one warning for each guarantee that the rules give up.
@@ -324,8 +347,8 @@ public final class ClusterRules {
             case NamespaceKind.Raft _ ->
                 key.equals(TOGETHER)
                         ? null
-                        : "which has only the settings access, together, commit, leaders, reads, max-staleness, size-max,"
-                                + " when-full, changes and changes-max";
+                        : "which has only the settings access, together, commit, leaders, reads, max-staleness,"
+                                + " size-max, when-full, changes and changes-max";
             case NamespaceKind.Paxos _ -> "which has only the settings access, leaders, size-max and when-full";
         };
         if (reason != null

@@ -44,11 +44,17 @@ final class GroupNumbering {
         return namespaces.withGroupNumbers(ranges, homeIndexes);
     }
 
-    /// Gives a namespace a range that has never been used. An unknown namespace is added at the end.
-    void assignUnusedRange(String name) {
+    /// Marks the next range as used.
+    void skipRange() {
         if (++highestRange > RANGE_MAX) {
             throw new PlanRefused("a cluster can add or change namespaces " + RANGE_MAX + " times at most");
-        } else if (names.contains(name)) {
+        }
+    }
+
+    /// Gives a namespace a range that has never been used. An unknown namespace is added at the end.
+    void assignUnusedRange(String name) {
+        skipRange();
+        if (names.contains(name)) {
             ranges.set(names.indexOf(name), highestRange);
             return;
         }

@@ -95,8 +95,8 @@ public final class ReplicaSizes {
         List<NamespaceCapacity> all = new ArrayList<>();
         for (Namespace namespace : namespaces.all()) {
             NamespaceCapacity capacity =
-                    namespace.isLeaderless() ? capacities.of(namespace.name()) : NamespaceCapacity.UNLIMITED;
-            if (namespace.isLeaderless()) {
+                    isCounted(namespace) ? capacities.of(namespace.name()) : NamespaceCapacity.UNLIMITED;
+            if (isCounted(namespace)) {
                 stored.add(new LaneNamespace(all.size(), namespace.name(), capacity));
             }
             all.add(capacity);
@@ -162,7 +162,13 @@ public final class ReplicaSizes {
     }
 
     private static List<String> layoutOf(Namespaces namespaces) {
-        return namespaces.all().stream().map(Namespace::describe).toList();
+        return namespaces.all().stream()
+                .map(namespace -> namespace.describe() + isCounted(namespace))
+                .toList();
+    }
+
+    private static boolean isCounted(Namespace namespace) {
+        return namespace.isLeaderless() && !namespace.isHidden();
     }
 
     private static boolean isRefusing(LaneNamespace namespace) {

@@ -2,6 +2,7 @@ package io.murmur.membership.epochs;
 
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.cluster.ring.ContactOrder;
 import io.murmur.cluster.ring.Sites;
 import io.murmur.machine.NodeId;
@@ -40,6 +41,14 @@ final class EpochLog {
             LOG.info("Epoch {}: executing a plan with {} moves: {}", next.epoch(), plan.moves(), plan.changes());
         } else if (plan == null && previousPlan != null) {
             LOG.info("Epoch {}: {}", next.epoch(), next.planning().outcome());
+        }
+        KeyMove move = next.keyMove();
+        if (move != null && !move.equals(previous.keyMove())) {
+            LOG.info(
+                    "Epoch {}: the move of the namespace {} is {}",
+                    next.epoch(),
+                    move.namespace(),
+                    move.phase().word());
         }
         if (!previous.placement().sites().equals(next.placement().sites())) {
             LOG.info("Epoch {}: {}", next.epoch(), describePlacement(next));

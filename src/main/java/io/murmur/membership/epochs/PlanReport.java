@@ -3,6 +3,7 @@ package io.murmur.membership.epochs;
 import io.murmur.capacity.Capacities;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.PlanRefused;
@@ -92,7 +93,8 @@ final class PlanReport {
                         .flatMap(List::stream)
                         .toList(),
                 formed.rules().settings(),
-                host.features().level());
+                host.features().level(),
+                KeyMovePlans.describe(formed));
     }
 
     private List<String> pauseWarnings() {
@@ -214,6 +216,11 @@ final class PlanReport {
                                 ClusterRules.namespacesOf(plan.rules())));
                 notes.add("until the plan ends, commands on keys of the namespace " + reservedNamespace
                         + " get TRYAGAIN");
+                if (preview.rules().movedBy(plan.rules()) != null) {
+                    notes.add("if the namespace has keys, run murmur plan check, and then murmur plan commit"
+                            + " --move-keys. Commands then keep working, and the keys need twice their disk space"
+                            + " for a while");
+                }
             }
             if (plan.rules().replicas() == 1 && formed.rules().replicas() > 1) {
                 notes.add("with one replica, losing a disk loses its keys");
@@ -288,6 +295,7 @@ final class PlanReport {
 
     private List<String> describeWaits(Planning.Plan plan, int remainingMoves) {
         List<String> waits = new ArrayList<>();
+        KeyMove keyMove = plan.keyMove();
         formed.lost().stream()
                 .filter(lost -> !lost.replacement().isEmpty() && formed.member(lost.replacement()) == null)
                 .forEach(lost -> waits.add("a node " + lost.replacement() + " with an empty data directory to start"));
@@ -300,6 +308,8 @@ final class PlanReport {
                             .filter(Objects::nonNull)
                             .collect(Collectors.joining(", "))
                     + " to catch up");
+        } else if (remainingMoves == 0 && keyMove != null) {
+            waits.add(KeyMovePlans.describeWait(keyMove));
         } else if (remainingMoves == 0 && formed.reservedNamespace() != null) {
             waits.add("a search for keys of the namespace " + formed.reservedNamespace());
         }

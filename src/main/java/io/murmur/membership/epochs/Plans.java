@@ -5,6 +5,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.plan.KeyMoves;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.plan.Repairs;
@@ -98,15 +99,22 @@ public final class Plans implements PlanService {
     private BiFunction<FormedCluster, Viewpoint, FormedCluster> proposalOf(String action, List<String> arguments) {
         return switch (action) {
             case "apply" -> immediateProposalOf(requireCount(arguments, 1, Integer.MAX_VALUE));
-            case "commit" ->
-                links.extend(
+            case "commit" -> {
+                FormedCluster.Rules moved = host.formed().keyMove() == null ? KeyMoves.targetOf(host.formed()) : null;
+                if (moved != null) {
+                    requireNoHiddenKeys(moved);
+                }
+                yield links.extend(
                         Orders::commit,
                         current -> LinkPlans.linkChangesOf(current.planning().draft()));
+            }
+            case PlanDocument.Move.ACTION -> KeyMovePlans.proposalOf(arguments, host.features());
             case "abort" -> Orders::abort;
             case "pause", "resume" -> (current, viewpoint) -> Orders.pause(current, viewpoint, action.equals("pause"));
             case "self-repair" -> selfRepairProposalOf(arguments);
             default -> {
-                Planning.Kind kind = checkedKindOf(action, arguments);
+                Planning.Kind kind =
+                        checkedKindOf(action, arguments, host.features().has(Feature.KEY_MOVES));
                 if (kind.isOfLinks()) {
                     links.check(parseChanges(kind, arguments, host.formed()).getFirst());
                 }
@@ -124,7 +132,7 @@ public final class Plans implements PlanService {
         for (String line : lines) {
             List<String> words = List.of(line.split(" ", -1));
             List<String> arguments = words.subList(1, words.size());
-            Planning.Kind kind = checkedKindOf(words.getFirst(), arguments);
+            Planning.Kind kind = checkedKindOf(words.getFirst(), arguments, false);
             parsers.add(current -> parseChanges(kind, arguments, current));
             if (kind.isOfLinks()) {
                 linkChanges.addAll(parseChanges(kind, arguments, host.formed()));
@@ -142,7 +150,9 @@ public final class Plans implements PlanService {
 
     /// Returns the kind of a change. A change of a namespace is also checked here, because the search for keys blocks
     /// and must not run in the epoch actor.
-    private Planning.Kind checkedKindOf(String action, List<String> arguments) {
+    ///
+    /// @param mayMoveKeys whether the change can still be committed with `--move-keys`
+    private Planning.Kind checkedKindOf(String action, List<String> arguments, boolean mayMoveKeys) {
         Planning.Kind kind = Planning.Kind.fromLowercaseName(action);
         if (kind == null) {
             throw new PlanRefused("there is no such action; murmur plan --help lists them");
@@ -153,7 +163,9 @@ public final class Plans implements PlanService {
             FormedCluster.Rules planned = Objects.requireNonNull(
                     parseChanges(kind, arguments, host.formed()).getFirst().rules());
             ClusterRules.requireSupport(planned, host.features());
-            requireNoHiddenKeys(planned);
+            if (!mayMoveKeys || host.formed().rules().movedBy(planned) == null) {
+                requireNoHiddenKeys(planned);
+            }
             requireFreeFeedNames(planned);
         }
         return kind;
@@ -204,7 +216,9 @@ public final class Plans implements PlanService {
                     rules.hasNamespace(name)
                             ? "the namespace " + name
                                     + " has keys, which this change would hide; delete them in all databases"
-                                    + (planned.hasNamespace(name) ? ", or add a namespace under another name" : "")
+                                    + (planned.hasNamespace(name)
+                                            ? ", or move them with murmur plan commit --move-keys"
+                                            : "")
                             : "there are keys that begin with \"" + name
                                     + ":\", which the new namespace would hide; delete them, or choose another name");
         }

@@ -26,6 +26,7 @@ import io.murmur.server.redis.group.CommandMeter;
 import io.murmur.server.redis.group.FunctionStore;
 import io.murmur.server.redis.leaderless.data.ExpiryOptions;
 import io.murmur.server.redis.link.LinkService;
+import io.murmur.server.redis.move.MoveServices;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.session.ServerStatistics;
@@ -109,6 +110,7 @@ public final class RedisServer {
     /// @param tls null if connections are not encrypted
     /// @param raft null if the node cannot have `raft` or `paxos` namespaces
     /// @param links receives what linked clusters send
+    /// @param moves serves moves of keys between protocols
     public record Services(
             WriteLimits writeLimits,
             ClientOperations operations,
@@ -124,7 +126,37 @@ public final class RedisServer {
             LiveSettings live,
             @Nullable ServerTls tls,
             @Nullable RaftServices raft,
-            LinkService links) {}
+            LinkService links,
+            MoveServices moves) {
+
+        /// Returns the services with which commands use the hidden copy of a move.
+        Services withHiddenCopy(GroupPlan hidden, RaftServices groups) {
+            var hiddenGroups = new RaftServices(
+                    () -> hidden,
+                    groups.commands(),
+                    groups.meter(),
+                    groups.scriptInfo(),
+                    groups.thread(),
+                    groups.functions());
+            return new Services(
+                    writeLimits,
+                    moves.leaderless(),
+                    cluster,
+                    topology,
+                    hidden.settings(),
+                    users,
+                    broker,
+                    tracking,
+                    monitors,
+                    statistics,
+                    backups,
+                    live,
+                    tls,
+                    hiddenGroups,
+                    links,
+                    moves);
+        }
+    }
 
     /// The dependencies of commands on keys of `raft` and `paxos` namespaces.
     ///
@@ -165,6 +197,7 @@ public final class RedisServer {
                         Runtime.getRuntime().maxMemory(),
                         () -> settings.value().isConfigured() || cluster.acceptsLargeValues()),
                 new WriteGate(services.namespaces(), services.statistics().capacities()),
+                services.moves().gate(),
                 slowLog,
                 new CommandSampler(services.namespaces(), slowLog, System.nanoTime()),
                 new WrittenEvents(cluster.current().partitions(), services.namespaces()),

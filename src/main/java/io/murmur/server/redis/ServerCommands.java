@@ -1,7 +1,9 @@
 package io.murmur.server.redis;
 
 import io.murmur.capacity.Capacities;
+import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.engine.Engine;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandTable;
 import io.murmur.server.redis.admin.AdminCommands;
 import io.murmur.server.redis.admin.MonitorCommand;
@@ -11,11 +13,13 @@ import io.murmur.server.redis.admin.TrackingCommands;
 import io.murmur.server.redis.backup.BackupCommands;
 import io.murmur.server.redis.backup.FeedCommands;
 import io.murmur.server.redis.backup.GroupQueries;
+import io.murmur.server.redis.backup.KeyDumps;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.AccessLog;
 import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.HiddenTarget;
 import io.murmur.server.redis.command.ReadRecorder;
 import io.murmur.server.redis.connection.ConnectionDependencies;
 import io.murmur.server.redis.group.FencedCommands;
@@ -37,6 +41,7 @@ import io.murmur.server.redis.leaderless.execution.EngineCommands;
 import io.murmur.server.redis.leaderless.execution.ExecutionDependencies;
 import io.murmur.server.redis.leaderless.execution.LeaderlessTransactions;
 import io.murmur.server.redis.link.LinkCommands;
+import io.murmur.server.redis.move.MoveCommands;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.pubsub.PubSubCommands;
 import io.murmur.server.redis.scripts.NodeScripts;
@@ -48,6 +53,7 @@ import io.murmur.server.redis.sentinel.SentinelPort;
 import io.murmur.server.redis.statistics.RefusedCommands;
 import io.murmur.server.redis.trace.TraceCommands;
 import io.murmur.server.redis.users.UserCommands;
+import io.murmur.shard.GroupPlan;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the [CommandRegistry] of each port by registering the handlers of all commands. The ports have mostly the
@@ -62,6 +68,7 @@ final class ServerCommands {
     private final Sentinel sentinel;
     private final @Nullable GroupQueries queries;
     private final NodeScripts scripts;
+    private @Nullable HiddenTarget lastTarget;
 
     /// @param operationIdPrefix the prefix of this run's operation ids, chosen at random at each start
     ServerCommands(
@@ -85,6 +92,36 @@ final class ServerCommands {
                 ? null
                 : new GroupQueries(raft.plan(), raft.commands(), (int) settings.commandTimeoutMillis());
         this.scripts = ScriptHost.open(services, queries);
+    }
+
+    /// Creates the commands for the hidden copy of a move. They share the scripts and the operation ids.
+    private ServerCommands(ServerCommands visible, RedisServer.Services hidden) {
+        DataDependencies data = visible.dataDependencies;
+        this.settings = visible.settings;
+        this.services = hidden;
+        this.sentinel = visible.sentinel;
+        this.connectionDependencies = visible.connectionDependencies;
+        this.dataDependencies =
+                new DataDependencies(hidden.namespaces(), data.operationIds(), data.arguments(), data.expiryOptions());
+        this.accessLog = visible.accessLog;
+        this.queries = null;
+        this.scripts = visible.scripts;
+    }
+
+    /// Returns the commands that write to the hidden copy of a run. All connections of the mover share them.
+    private synchronized HiddenTarget targetOf(long run, RedisServer.RaftServices groups, ShownClusterCache cluster) {
+        if (lastTarget == null || lastTarget.run() != run) {
+            GroupPlan plan = groups.plan().get();
+            GroupPlan hidden = plan.hidden();
+            KeyMove move = plan.settings().move();
+            if (hidden == null || move == null || move.run() != run || move.isDecided()) {
+                throw new CommandError(MoveCommands.ENDED.code(), MoveCommands.ENDED.message());
+            }
+            RedisServer.Services hiddenServices = services.withHiddenCopy(hidden, groups);
+            lastTarget = new HiddenTarget(
+                    run, new ServerCommands(this, hiddenServices).buildRegistry(cluster), hiddenServices.operations());
+        }
+        return lastTarget;
     }
 
     /// Builds the registry for the port whose clients see this view of the cluster.
@@ -155,7 +192,7 @@ final class ServerCommands {
                 connectionDependencies.wallClock());
         var admin = new AdminCommands(serverFacts, table, new KeyspaceLines(dataDependencies, cluster)::build);
         admin.registerIn(registry);
-        if (groupServices != null && mode == ServerMode.STANDALONE) {
+        if (groupServices != null && queries != null && mode == ServerMode.STANDALONE) {
             admin.serveScripts(groupServices.scriptInfo());
         }
         new UserCommands(serverFacts, services.users(), accessLog, table).registerIn(registry);
@@ -185,9 +222,20 @@ final class ServerCommands {
                 .register();
         new TransactionCommands(transactions, new LeaderlessTransactions(engineCommands), refused).registerIn(registry);
         new BackupCommands(dataDependencies, serverFacts, accessLog, queries, services.backups()).registerIn(registry);
+        if (raft == null || queries == null) {
+            MoveCommands.registerEndedIn(registry);
+        } else {
+            new MoveCommands(
+                            services.moves(),
+                            connectionDependencies.sessions(),
+                            queries,
+                            new KeyDumps(dataDependencies, cluster, queries),
+                            run -> targetOf(run, raft, cluster))
+                    .registerIn(registry);
+        }
         new FeedCommands(services.namespaces(), queries).registerIn(registry);
         new LinkCommands(services.links(), services.cluster()).registerIn(registry);
-        new SessionCommands(cluster, services.links()).registerIn(registry);
+        new SessionCommands(cluster, services.links(), services.namespaces()).registerIn(registry);
         engineCommands.registerRemaining(table);
         // Commands that are left without a handler work only in consensus groups. On other keys they get this error.
         return registry.finishRegistration((facts, call) -> {

@@ -68,7 +68,7 @@ final class ClusterReaderTest {
         }
 
         @Override
-        public void rewind() throws IOException {
+        public void rewind() throws IOException, CommandFailed, InterruptedException {
             rewinds++;
             next.rewind();
         }
@@ -79,7 +79,7 @@ final class ClusterReaderTest {
         }
 
         @Override
-        public void add(DumpedKey key) throws IOException {
+        public void add(DumpedKey key) throws IOException, CommandFailed, InterruptedException {
             if (!isDisturbed) {
                 isDisturbed = true;
                 assertDoesNotThrow(disturbance::call);

@@ -58,6 +58,7 @@ final class ApplyRunTest {
                 succeeded,
                 List.of(),
                 "default{write-owners=1,read-owners=1,conflict=siblings,durability=fsync,sloppy=" + sloppy + "}",
+                null,
                 null);
     }
 

@@ -72,7 +72,8 @@ final class OmissionsTest {
                 false,
                 List.of(),
                 rules.settings(),
-                featureLevel);
+                featureLevel,
+                null);
         return Reconciler.decide(goal, new ClusterFacts(plan, rules, goal.partitions(), true, null, List.of()));
     }
 

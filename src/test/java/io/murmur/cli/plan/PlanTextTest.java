@@ -67,10 +67,10 @@ final class PlanTextTest {
         var waiting = List.of(new PlanDocument.Node("c", "c:1", "", 100, "waiting", true, false, 0, 0));
         assertShows(
                 "murmur plan join gives them their share",
-                new PlanDocument(1, "c", 7, true, 2, waiting, null, null, "", false, List.of(), null, null));
+                new PlanDocument(1, "c", 7, true, 2, waiting, null, null, "", false, List.of(), null, null, null));
         assertShows(
                 "This node has left the cluster, and may be stopped",
-                new PlanDocument(1, "c", 7, false, 2, waiting, null, null, "", false, List.of(), null, null));
+                new PlanDocument(1, "c", 7, false, 2, waiting, null, null, "", false, List.of(), null, null, null));
     }
 
     @Test

@@ -94,6 +94,7 @@ final class ReconcilerTest {
                 false,
                 List.of(),
                 isEarlierRelease ? null : current.settings(),
+                null,
                 null);
         return Reconciler.decide(
                 new Goal(

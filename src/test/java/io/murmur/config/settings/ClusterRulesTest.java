@@ -56,7 +56,7 @@ final class ClusterRulesTest {
                         new FormedCluster.Member("a", new NodeId(1)),
                         new FormedCluster.Member("b", new NodeId(2)),
                         new FormedCluster.Member("c", new NodeId(3))));
-        var plan = new Planning.Plan(List.of(), first.partitionMap(), after, List.of(), 0, 0, false);
+        var plan = new Planning.Plan(List.of(), first.partitionMap(), after, List.of(), 0, 0, false, null);
         return ClusterRules.effectiveNamespaces(new FormedCluster(
                 first.cluster(),
                 terms,

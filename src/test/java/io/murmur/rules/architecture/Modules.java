@@ -59,7 +59,7 @@ final class Modules {
         protocol("cluster.load", "machine.trace", "cluster.namespace");
         protocol("cluster.bootstrap", "cluster.ring", "cluster.namespace");
         protocol("cluster.membership", "cluster.ring", "cluster.bootstrap");
-        protocol("cluster.plan", "cluster.ring", "cluster.bootstrap");
+        protocol("cluster.plan", "cluster.ring", "cluster.namespace", "cluster.bootstrap");
         protocol(
                 "cluster.linked",
                 "cluster.features",

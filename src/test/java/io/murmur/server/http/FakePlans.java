@@ -23,12 +23,14 @@ public final class FakePlans implements PlanService {
 
     /// Returns a plan document for a cluster of two nodes.
     public static PlanDocument plan(PlanDocument.@Nullable Draft draft, PlanDocument.@Nullable Progress running) {
-        return new PlanDocument(1, CLUSTER, 7, true, 2, nodes(), draft, running, "", false, List.of(), null, null);
+        return new PlanDocument(
+                1, CLUSTER, 7, true, 2, nodes(), draft, running, "", false, List.of(), null, null, null);
     }
 
     /// Returns a plan document for a cluster of two nodes that has no draft and no running plan.
     public static PlanDocument ended(String outcome, boolean succeeded) {
-        return new PlanDocument(1, CLUSTER, 7, true, 2, nodes(), null, null, outcome, succeeded, List.of(), null, null);
+        return new PlanDocument(
+                1, CLUSTER, 7, true, 2, nodes(), null, null, outcome, succeeded, List.of(), null, null, null);
     }
 
     private static List<PlanDocument.Node> nodes() {

@@ -29,6 +29,7 @@ import io.murmur.server.redis.fixture.HeldOperations;
 import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.MutableView;
 import io.murmur.server.redis.fixture.NoLinks;
+import io.murmur.server.redis.fixture.NoMoves;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.server.redis.sentinel.SentinelSettings;
@@ -153,7 +154,8 @@ class LimitsTest {
                         new LiveSettings(1 << 20, 100, "info", _ -> {}),
                         null,
                         null,
-                        new NoLinks()),
+                        new NoLinks(),
+                        NoMoves.SERVICES),
                 new Random(1));
         try (RawClient early = new RawClient(server.port())) {
             early.send(RawClient.command(List.of("PING")));

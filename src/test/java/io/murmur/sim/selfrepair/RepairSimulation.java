@@ -261,7 +261,7 @@ final class RepairSimulation {
                 last.rules(),
                 last.stewards(),
                 last.lost(),
-                new Planning(List.of(change), planning.plan(), planning.outcome(), planning.repairs(), 0),
+                new Planning(List.of(change), planning.plan(), planning.outcome(), planning.repairs(), 0, 0),
                 last.placement(),
                 last.functions(),
                 Links.NONE);

@@ -5,6 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
+import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Sites;
@@ -25,6 +26,7 @@ public final class ClusterFormat {
     /// The states of a member. A state is stored as its index in this list, so the order must not change.
     private static final List<State> STATES = List.of(State.WAITING, State.ACTIVE, State.LEAVING);
 
+    private static final List<KeyMove.Phase> MOVE_PHASES = List.of(KeyMove.Phase.values());
     private static final List<RepairRecord.Kind> REPAIR_KINDS = List.of(RepairRecord.Kind.values());
 
     // The flags that follow the draft. A version rejects an epoch with a flag that it does not know.
@@ -35,6 +37,8 @@ public final class ClusterFormat {
     private static final int HAS_LINKS = 16;
     private static final int HAS_ORIGIN = 32;
     private static final int HAS_TOKEN_FLOOR = 64;
+    private static final int HAS_KEY_MOVE = 128;
+    private static final int HAS_SWITCHES = 256;
 
     private ClusterFormat() {}
 
@@ -59,7 +63,9 @@ public final class ClusterFormat {
         boolean hasOrigin = !formed.links().origin().equals(Links.Origin.NONE);
         boolean hasRepairs = !planning.repairs().equals(RepairRecord.NONE);
         writeAll(planning.draft(), ClusterFormat::write, out);
-        out.u8((plan == null ? 0 : HAS_PLAN)
+        out.varint((plan == null ? 0 : HAS_PLAN)
+                | (formed.keyMove() == null ? 0 : HAS_KEY_MOVE)
+                | (planning.switches() > 0 ? HAS_SWITCHES : 0)
                 | (hasPlacement ? HAS_PLACEMENT : 0)
                 | (hasFunctions ? HAS_FUNCTIONS : 0)
                 | (hasRepairs ? HAS_REPAIRS : 0)
@@ -75,6 +81,9 @@ public final class ClusterFormat {
         }
         if (planning.tokenFloor() > 0) {
             out.varint(planning.tokenFloor());
+        }
+        if (planning.switches() > 0) {
+            out.varint(planning.switches());
         }
         if (hasPlacement) {
             formed.placement().sites().writeTo(out);
@@ -112,8 +121,15 @@ public final class ClusterFormat {
             List<FormedCluster.Lost> lost =
                     readAll(in, _ -> new FormedCluster.Lost(readAttributes(readIdentity(in), in), Texts.read(in)));
             List<Planning.Change> draft = readAll(in, ClusterFormat::readChange);
-            int flags = in.count(
-                    HAS_PLAN | HAS_PLACEMENT | HAS_FUNCTIONS | HAS_REPAIRS | HAS_LINKS | HAS_ORIGIN | HAS_TOKEN_FLOOR);
+            int flags = in.count(HAS_PLAN
+                    | HAS_PLACEMENT
+                    | HAS_FUNCTIONS
+                    | HAS_REPAIRS
+                    | HAS_LINKS
+                    | HAS_ORIGIN
+                    | HAS_TOKEN_FLOOR
+                    | HAS_KEY_MOVE
+                    | HAS_SWITCHES);
             return new FormedCluster(
                     cluster,
                     terms,
@@ -124,10 +140,11 @@ public final class ClusterFormat {
                     lost,
                     new Planning(
                             draft,
-                            (flags & HAS_PLAN) == 0 ? null : readPlan(in),
+                            (flags & HAS_PLAN) == 0 ? null : readPlan(flags, in),
                             Texts.read(in),
                             (flags & HAS_REPAIRS) == 0 ? RepairRecord.NONE : readRepairs(in),
-                            (flags & HAS_TOKEN_FLOOR) == 0 ? 0 : in.varint()),
+                            (flags & HAS_TOKEN_FLOOR) == 0 ? 0 : in.varint(),
+                            (flags & HAS_SWITCHES) == 0 ? 0 : in.varint()),
                     (flags & HAS_PLACEMENT) == 0 ? LeaderPlacement.NONE : readPlacement(in, map.epoch()),
                     (flags & HAS_FUNCTIONS) == 0 ? StoredFunctions.NONE : readFunctions(in, map.epoch()),
                     readLinks(flags, in));
@@ -221,9 +238,15 @@ public final class ClusterFormat {
         write(plan.rules(), out.bytes(plan.target().encode()));
         writeNodes(plan.awaited(), out);
         out.varint(plan.moves()).i64(plan.begunMillis()).u8(plan.isPaused() ? 1 : 0);
+        KeyMove move = plan.keyMove();
+        if (move != null) {
+            Texts.write(out, move.namespace());
+            out.u8(move.hasLeaderlessSide() ? 1 : 0).u8(MOVE_PHASES.indexOf(move.phase()));
+            out.varint(move.run()).varint(move.sinceEpoch());
+        }
     }
 
-    private static Planning.Plan readPlan(BytesReader in) {
+    private static Planning.Plan readPlan(int flags, BytesReader in) {
         return new Planning.Plan(
                 readAll(in, ClusterFormat::readChange),
                 PartitionMap.decode(in.bytes()),
@@ -231,7 +254,17 @@ public final class ClusterFormat {
                 readNodes(in),
                 in.count(Integer.MAX_VALUE),
                 in.i64(),
-                in.count(1) == 1);
+                in.count(1) == 1,
+                (flags & HAS_KEY_MOVE) == 0 ? null : readKeyMove(in));
+    }
+
+    private static KeyMove readKeyMove(BytesReader in) {
+        return new KeyMove(
+                Texts.read(in),
+                in.count(1) == 1,
+                MOVE_PHASES.get(in.count(MOVE_PHASES.size() - 1)),
+                in.varint(),
+                in.varint());
     }
 
     private static void write(Planning.Change change, BytesWriter out) {

@@ -2,6 +2,7 @@ package io.murmur.cluster.bootstrap.durable;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ContactOrder;
 import io.murmur.cluster.ring.LeaderOrder;
@@ -118,15 +119,16 @@ public record FormedCluster(
         /// Returns whether `next` may apply before all members know it. It may differ from these rules in size limits,
         /// also those of change feeds, `expendable` and preferred leaders, and may end `access = read-only`.
         public boolean mayChangeAtOnceTo(Rules next) {
-            return SettingsText.readOnlyIn(settings).containsAll(SettingsText.readOnlyIn(next.settings)) && isEqualApartFrom(
-                    next,
-                    SettingsText.ACCESS,
-                    SettingsText.SIZE_MAX,
-                    SettingsText.WHEN_FULL,
-                    SettingsText.EXPENDABLE,
-                    SettingsText.LEADERS,
-                    SettingsText.CHANGES,
-                    SettingsText.CHANGES_MAX);
+            return SettingsText.readOnlyIn(settings).containsAll(SettingsText.readOnlyIn(next.settings))
+                    && isEqualApartFrom(
+                            next,
+                            SettingsText.ACCESS,
+                            SettingsText.SIZE_MAX,
+                            SettingsText.WHEN_FULL,
+                            SettingsText.EXPENDABLE,
+                            SettingsText.LEADERS,
+                            SettingsText.CHANGES,
+                            SettingsText.CHANGES_MAX);
         }
 
         /// Returns whether `next` differs from these rules in size limits or `expendable`, and in nothing else.
@@ -142,6 +144,16 @@ public record FormedCluster(
         /// Returns the namespace that `next` adds, removes or stores differently, or null if there is none.
         public @Nullable String storedDifferentlyBy(Rules next) {
             return SettingsText.firstStoredDifferently(settings, next.settings);
+        }
+
+        /// Returns the namespace whose keys must move for `next` to apply, or null if there is none.
+        public @Nullable String movedBy(Rules next) {
+            String name = storedDifferentlyBy(next);
+            return name != null && hasNamespace(name) && next.hasNamespace(name) ? name : null;
+        }
+
+        public boolean isLeaderless(String namespace) {
+            return SettingsText.isLeaderless(settings, namespace);
         }
     }
 
@@ -353,10 +365,16 @@ public record FormedCluster(
     }
 
     /// Returns the namespace that the running plan will add, remove or store differently, or null if there is none.
-    /// The plan succeeds only if that namespace has no keys.
+    /// The plan succeeds only if that namespace has no keys. A plan that moves keys reserves nothing.
     public @Nullable String reservedNamespace() {
         Rules next = nextRules();
-        return next == null ? null : rules.storedDifferentlyBy(next);
+        return next == null || keyMove() != null ? null : rules.storedDifferentlyBy(next);
+    }
+
+    /// Returns the move of keys that the running plan executes, or null if there is none.
+    public @Nullable KeyMove keyMove() {
+        Planning.Plan plan = planning.plan();
+        return plan == null ? null : plan.keyMove();
     }
 
     /// Returns the binary form (`src/main/java/io/murmur/cluster/FORMATS.md`, "Epochs").

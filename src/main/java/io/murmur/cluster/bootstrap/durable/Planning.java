@@ -1,5 +1,6 @@
 package io.murmur.cluster.bootstrap.durable;
 
+import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.machine.NodeId;
 import java.util.List;
@@ -15,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// @param repairs the state of self-repair, which also starts plans
 /// @param tokenFloor the highest fencing token of the groups from which a plan has taken keys, or 0. All later tokens
 ///     of the cluster exceed it
-public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, RepairRecord repairs, long tokenFloor) {
+/// @param switches how many moves of keys have reached their switch
+public record Planning(
+        List<Change> draft, @Nullable Plan plan, String outcome, RepairRecord repairs, long tokenFloor, long switches) {
 
     public static final Planning NOTHING = new Planning(List.of(), null, "");
 
@@ -25,7 +28,7 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, 
 
     /// Creates the value for a cluster that has never used self-repair.
     public Planning(List<Change> draft, @Nullable Plan plan, String outcome) {
-        this(draft, plan, outcome, RepairRecord.NONE, 0);
+        this(draft, plan, outcome, RepairRecord.NONE, 0, 0);
     }
 
     /// One requested change.
@@ -108,6 +111,7 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, 
     /// @param moves the total number of replicas to copy or drop
     /// @param begunMillis the wall time of the commit
     /// @param isPaused whether the plan is paused, so that no further move begins
+    /// @param keyMove null unless the plan moves the keys of a namespace to another protocol
     public record Plan(
             List<Change> changes,
             PartitionMap target,
@@ -115,7 +119,8 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, 
             List<NodeId> awaited,
             int moves,
             long begunMillis,
-            boolean isPaused) {
+            boolean isPaused,
+            @Nullable KeyMove keyMove) {
 
         public Plan {
             changes = List.copyOf(changes);
@@ -123,15 +128,19 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, 
         }
 
         public Plan withPaused(boolean shouldPause) {
-            return new Plan(changes, target, rules, awaited, moves, begunMillis, shouldPause);
+            return new Plan(changes, target, rules, awaited, moves, begunMillis, shouldPause, keyMove);
         }
 
         public Plan withRules(FormedCluster.Rules next) {
-            return new Plan(changes, target, next, awaited, moves, begunMillis, isPaused);
+            return new Plan(changes, target, next, awaited, moves, begunMillis, isPaused, keyMove);
+        }
+
+        public Plan withKeyMove(@Nullable KeyMove next) {
+            return new Plan(changes, target, rules, awaited, moves, begunMillis, isPaused, next);
         }
 
         public Plan withAwaited(List<NodeId> nodes) {
-            return new Plan(changes, target, rules, nodes, moves, begunMillis, isPaused);
+            return new Plan(changes, target, rules, nodes, moves, begunMillis, isPaused, keyMove);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.cluster.bootstrap.durable;
 
+import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.cluster.namespace.ReplicationProtocol;
 import java.util.Collections;
 import java.util.List;
@@ -186,6 +187,10 @@ public final class SettingsText {
                         !storageKindOf(namespacesBefore.get(name)).equals(storageKindOf(namespacesAfter.get(name))))
                 .findFirst()
                 .orElse(null);
+    }
+
+    static boolean isLeaderless(String text, String namespace) {
+        return storageKindOf(parse(text).get(namespace)).equals(new NamespaceKind.Leaderless().toString());
     }
 
     private static String storageKindOf(@Nullable SortedMap<String, String> values) {

@@ -127,7 +127,7 @@ final class OperationExecutor {
             case GroupOperation.Barrier _ -> {
                 // The commit index is not enough: clients can know of commits that this leader has yet to learn of.
                 newest.dependOn(safeguards.has(Safeguard.BARRIER_COVERS_LOG) ? raft.lastIndex() : 0);
-                yield Replies.OK;
+                yield flushes.isIdle() ? Replies.OK : Replies.NULL;
             }
             case GroupOperation.ReadIndex _ -> readIndex(arrived, workspace);
             case GroupOperation.DescribeFeed _ -> feed.status(workspace);

@@ -73,7 +73,8 @@ public sealed interface GroupOperation
     record Cut(Request command) implements GroupOperation {}
 
     /// A read of nothing, whose reply names a log index that includes every entry that was committed before the read
-    /// began. The index of an ordinary read includes only what that read has seen. Clients cannot send it.
+    /// began. The index of an ordinary read includes only what that read has seen. The reply is nil while a flush
+    /// hides keys that it has not deleted yet. Clients cannot send it.
     record Barrier() implements GroupOperation {}
 
     /// Like [Barrier], but its index includes only the writes that a client can know of, so it waits for no sync. The

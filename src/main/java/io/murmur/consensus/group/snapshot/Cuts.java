@@ -268,10 +268,10 @@ public final class Cuts {
         while (!keys.isAtEnd() && bytes < PAGE_BYTES) {
             Key key = Key.ofOwned(keys.bytes());
             Item item = rows.find(key);
-            if (item == null) {
+            if (item == null && HiddenKeys.isHidden(key)) {
                 throw new MalformedBytes("a page of a collection is missing");
             }
-            bytes += writeRow(key, item, out);
+            bytes += item == null ? 0 : writeRow(key, item, out);
         }
         return Reply.bulk(out.toByteArray());
     }

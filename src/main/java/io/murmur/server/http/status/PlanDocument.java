@@ -1,6 +1,8 @@
 package io.murmur.server.http.status;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.murmur.cluster.namespace.KeyMove;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param settings the namespaces and size limits in effect, in the text that the cluster stores. It is null if the
 ///     node runs an older release, which also lacks the action `apply`.
 /// @param featureLevel the feature level that all members have reached. Releases before 0.8 do not send it.
+/// @param move the move of keys that is running, or that the draft would need; null if there is none
 public record PlanDocument(
         int format,
         String cluster,
@@ -33,10 +36,39 @@ public record PlanDocument(
         List<String> warnings,
 
         @Nullable String settings,
-        @Nullable Integer featureLevel) {
+        @Nullable Integer featureLevel,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Move move) {
 
     public PlanDocument {
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
+    }
+
+    /// A move of the keys of a namespace to another protocol.
+    ///
+    /// @param phase `drafted`, `preparing`, `copying`, `paused`, `switched` or `cancelled`
+    /// @param run the epoch in which the copying last began from scratch
+    /// @param sinceEpoch the epoch in which the phase began
+    /// @param protocol the protocol at the end of the plan. `together` and `lastWriter` also describe that state
+    public record Move(
+            String namespace,
+            String phase,
+            long run,
+            long sinceEpoch,
+            String protocol,
+            boolean together,
+            boolean lastWriter) {
+        public static final String ACTION = "move-keys";
+        public static final String DRAFTED = "drafted";
+
+        public boolean isIn(KeyMove.Phase wanted) {
+            return phase.equals(wanted.word());
+        }
+
+        /// Returns whether the move has begun, and is neither switched nor cancelled.
+        @JsonIgnore
+        public boolean isRunning() {
+            return isIn(KeyMove.Phase.PREPARING) || isIn(KeyMove.Phase.COPYING) || isIn(KeyMove.Phase.PAUSED);
+        }
     }
 
     /// A member, or a lost node that still has replicas assigned to it. The address, zone and weight are the values

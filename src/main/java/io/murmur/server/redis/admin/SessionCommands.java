@@ -1,5 +1,6 @@
 package io.murmur.server.redis.admin;
 
+import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.dialogue.Quorums;
@@ -40,9 +41,11 @@ public final class SessionCommands {
 
     private final ShownClusterCache cluster;
     private final LinkService links;
+    private final NamespaceSource namespaces;
 
     /// @param cluster provides the cluster id and the partitions that session tokens refer to
-    public SessionCommands(ShownClusterCache cluster, LinkService links) {
+    public SessionCommands(ShownClusterCache cluster, LinkService links, NamespaceSource namespaces) {
+        this.namespaces = namespaces;
         this.links = links;
         this.cluster = cluster;
     }
@@ -78,6 +81,11 @@ public final class SessionCommands {
         CausalSession session = token == null
                 ? new CausalSession(snapshot.partitions())
                 : SessionToken.decode(issuer, snapshot.partitions(), token);
+        SessionIndexes indexes = session.localIndexes();
+        if (indexes != null && namespaces.current().switches() > 0) {
+            // The session's writes may have moved to groups that its token does not list.
+            indexes.requireLeadersOfOtherGroups();
+        }
         if (issuer.equals(ownId)) {
             start(call, session, isLocal, isSync || (isLocal && token != null && session.localIndexes() == null));
         } else {

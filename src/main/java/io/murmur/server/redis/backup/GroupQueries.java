@@ -73,7 +73,7 @@ public final class GroupQueries {
 
     /// Combines several replies. The result completes with an array of all replies, or with the first error among
     /// them.
-    static CompletableFuture<Reply> allOf(List<CompletableFuture<Reply>> futures) {
+    public static CompletableFuture<Reply> allOf(List<CompletableFuture<Reply>> futures) {
         return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> {
                     List<Reply> replies =

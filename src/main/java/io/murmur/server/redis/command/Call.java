@@ -4,6 +4,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.trace.LatencyBreakdown;
 import io.murmur.machine.trace.Span;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -54,6 +55,13 @@ public interface Call {
     /// Closes the connection without a reply, after all earlier replies are sent. Used for a client that does not
     /// speak RESP.
     void closeWithoutReply();
+
+    /// Sends all further commands of the connection to the hidden copy of a move.
+    ///
+    /// @throws CommandError if this call is a part of another command
+    default void useTarget(HiddenTarget target) {
+        throw new CommandError("ERR", "KV.MOVE TARGET must be a command of its own");
+    }
 
     /// Submits a leaderless operation. It waits for earlier operations of this connection on the same key, unless all
     /// of them are reads.

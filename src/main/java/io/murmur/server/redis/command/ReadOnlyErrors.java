@@ -1,23 +1,24 @@
 package io.murmur.server.redis.command;
 
-import io.murmur.resp.CommandFacts;
-import io.murmur.resp.CommandTable;
-import io.murmur.leaderless.operation.message.Failure;
-import java.util.stream.IntStream;
-import io.murmur.machine.Key;
-import java.util.List;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
-import org.jspecify.annotations.Nullable;
+import io.murmur.engine.WriteKind;
+import io.murmur.machine.Key;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
-import io.murmur.engine.WriteKind;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /// Finds the commands that a namespace with `access = read-only` refuses.
 public final class ReadOnlyErrors {
 
     private static final Reply.Failure EARLIER_ATTEMPT_UNKNOWN = new Reply.Failure(
             "UNKNOWN",
-            "the namespace is read-only, so this attempt was not executed, but an earlier one with the same ID may have been");
+            "the namespace is read-only, so this attempt was not executed, but an earlier one with the same ID may"
+                    + " have been");
 
     private ReadOnlyErrors() {}
 
@@ -39,7 +40,8 @@ public final class ReadOnlyErrors {
         }
         return new Reply.Failure(
                 "READONLY",
-                "the namespace " + namespace.name() + " is read-only; not executed. To allow writes, commit murmur plan namespace "
+                "the namespace " + namespace.name()
+                        + " is read-only; not executed. To allow writes, commit murmur plan namespace "
                         + namespace.name() + " access=read-write");
     }
 
@@ -53,10 +55,11 @@ public final class ReadOnlyErrors {
                 .mapToObj(positions::get)
                 .toList();
         // XREADGROUP needs only the right to read, but changes its stream.
-        return (written.isEmpty() ? positions : written).stream()
-                .map(position -> namespaces.of(Key.ofOwned(request.bytesAt(position))))
-                .filter(Namespace::isReadOnly)
-                .findFirst()
-                .orElse(null);
+        return (written.isEmpty() ? positions : written)
+                .stream()
+                        .map(position -> namespaces.of(Key.ofOwned(request.bytesAt(position))))
+                        .filter(Namespace::isReadOnly)
+                        .findFirst()
+                        .orElse(null);
     }
 }

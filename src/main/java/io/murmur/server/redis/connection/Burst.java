@@ -6,6 +6,7 @@ import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Consecutive requests of one command for one Raft group, which a connection has read together. They share one
@@ -79,5 +80,9 @@ final class Burst {
         long bytes = PendingCommand.heldBytesOf(request) + excessOf(Objects.requireNonNull(nextReply()), request);
         replies[writtenCount++] = null;
         return bytes;
+    }
+
+    boolean hasAllReplies() {
+        return IntStream.range(0, requests().size()).allMatch(this::isAnswered);
     }
 }

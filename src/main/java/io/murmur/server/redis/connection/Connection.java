@@ -21,6 +21,8 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.causal.CausalSession;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.HiddenTarget;
+import io.murmur.server.redis.move.MoveCommands;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ReplyMode;
 import io.murmur.server.redis.session.ServerStatistics;
@@ -76,7 +78,7 @@ final class Connection implements Subscriber.Outlet {
     }
 
     private final ConnectionDependencies dependencies;
-    private final CommandRegistry registry;
+    private CommandRegistry registry;
     private final ConnectionLimits limits;
     private final Monitors monitors;
     private final Session session;
@@ -108,6 +110,12 @@ final class Connection implements Subscriber.Outlet {
     private @Nullable PendingOperation operationBeingAdmitted;
     /// The step whose outcome is being delivered. It still holds its key.
     private @Nullable PendingOperation endingStep;
+
+    /// Null until the connection has met a move of keys.
+    private @Nullable MoveHold move;
+
+    /// Null unless this is a connection of a mover.
+    private @Nullable HiddenTarget target;
 
     private Phase phase = Phase.OPEN;
     private boolean clientHasClosed;
@@ -329,7 +337,10 @@ final class Connection implements Subscriber.Outlet {
     }
 
     private boolean hasRequests() {
-        return !isWaitingForRoom && (barrier == null || barrier.reply() != null) && input.hasNext(commands.isEmpty());
+        return !isWaitingForRoom
+                && (move == null || !move.isWaiting())
+                && (barrier == null || barrier.reply() != null)
+                && input.hasNext(commands.isEmpty());
     }
 
     /// Returns whether the slow log or the sampler may want the breakdown of a command with these times.
@@ -386,6 +397,14 @@ final class Connection implements Subscriber.Outlet {
     /// Starts one command: finds its handler and calls it. A command that must wait for earlier commands is put back
     /// into the input buffer instead.
     private void startCommand(Request request) {
+        if (target != null && !dependencies.moves().isOpen(target.run())) {
+            refuse(MoveCommands.ENDED);
+            return;
+        } else if (target == null
+                && (move != null || dependencies.moves().openMove() != null)
+                && !move().admit(request)) {
+            return;
+        }
         CommandRegistry.Entry registered = registry.entryOf(request, session);
         if (joinsBurst(request, registered)) {
             return;
@@ -410,12 +429,36 @@ final class Connection implements Subscriber.Outlet {
         if (session.replyMode() == ReplyMode.SKIP_NEXT) {
             session.setReplyMode(ReplyMode.SKIP_THIS);
         }
-        LimitedWrite write = dependencies.writeGate().examine(entry.facts(), request, session, registry);
+        LimitedWrite write = limitedWriteOf(entry, request);
         if (write == null && entry.handler().takesBursts() && !input.isEmpty() && mayBeInBurst(request)) {
             openBurst = new OpenBurst(command, entry);
         } else {
             callHandler(command, entry.handler(), write);
         }
+    }
+
+    private @Nullable LimitedWrite limitedWriteOf(CommandRegistry.Entry entry, Request request) {
+        return target == null ? dependencies.writeGate().examine(entry.facts(), request, session, registry) : null;
+    }
+
+    MoveHold move() {
+        if (move == null) {
+            move = new MoveHold(this, loop, dependencies.moves(), commands);
+        }
+        return move;
+    }
+
+    boolean restartsAfterMove(PendingCommand command, Reply reply) {
+        return move != null && move.restarts(command, reply);
+    }
+
+    void handleAgain(PendingCommand command) {
+        registry.uncheckedEntryOf(command.request(), session).handler().handle(command);
+    }
+
+    void useTarget(HiddenTarget hidden) {
+        target = hidden;
+        registry = hidden.registry();
     }
 
     /// Returns whether neither the request nor the session needs any bookkeeping for single commands.
@@ -432,7 +475,7 @@ final class Connection implements Subscriber.Outlet {
         boolean joins = openBurst != null
                 && entry == openBurst.entry()
                 && request.weight() <= RUN_REQUEST_BYTES_MAX
-                && dependencies.writeGate().examine(entry.facts(), request, session, registry) == null
+                && limitedWriteOf(entry, request) == null
                 && openBurst.command().addToBurst(request);
         unansweredCount += joins ? 1 : 0;
         return joins;
@@ -512,8 +555,9 @@ final class Connection implements Subscriber.Outlet {
     }
 
     /// Replies with an error to a request that the decoder has skipped, for example because it is too large.
-    private void refuse(Reply reply) {
+    void refuse(Reply reply) {
         PendingCommand command = newCommand(Request.of("refused"));
+        command.holdReservation(input.takeReservation());
         command.setReplyFormat(session.protocol(), session.replyMode() != ReplyMode.ON);
         command.answer(session.refuse(reply));
     }
@@ -581,7 +625,8 @@ final class Connection implements Subscriber.Outlet {
             CausalSession causal = session.causalSession();
             PendingOperation sent = withWaitingWrites(operation);
             ClientOperation sessionOperation = causal == null ? sent.operation() : causal.bind(sent.operation());
-            dependencies.operations().submit(sessionOperation, remainingMillis, sent);
+            (target == null ? dependencies.operations() : target.operations())
+                    .submit(sessionOperation, remainingMillis, sent);
         }
     }
 
@@ -613,7 +658,9 @@ final class Connection implements Subscriber.Outlet {
     }
 
     KeyEvents keyEvents() {
-        return dependencies.keyEvents();
+        return target == null
+                ? dependencies.keyEvents()
+                : dependencies.keyEvents().silenced();
     }
 
     NodeId self() {

@@ -6,6 +6,7 @@ import io.murmur.messaging.monitor.Monitors;
 import io.murmur.messaging.tracking.Tracking;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ClusterView;
+import io.murmur.server.redis.move.CommandGate;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
@@ -30,6 +31,7 @@ public record ConnectionDependencies(
         MemoryBudget budget,
         LargeArguments largeArguments,
         WriteGate writeGate,
+        CommandGate moves,
         SlowLog slowLog,
         CommandSampler sampler,
         WrittenEvents writtenEvents,

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -182,6 +183,19 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         if (current != null && currentConnection != null) {
             new ConnectionLoop(current.channel()).execute(currentConnection::drain);
         }
+    }
+
+    @Override
+    public CompletionStage<Boolean> drainForMove(long pause) {
+        Connection current = connection;
+        CompletableFuture<Boolean> drained = new CompletableFuture<>();
+        if (current == null) {
+            // The connection has read no command yet, so its first one will meet the pause.
+            drained.complete(true);
+        } else {
+            current.runOnEventLoop(() -> current.move().drain(pause, drained));
+        }
+        return drained;
     }
 
     @Override

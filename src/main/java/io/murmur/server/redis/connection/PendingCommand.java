@@ -19,6 +19,7 @@ import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.command.HiddenTarget;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.UserUsage;
@@ -329,6 +330,9 @@ final class PendingCommand implements Call {
 
     @Override
     public void answer(Reply handlerReply) {
+        if (connection.restartsAfterMove(this, handlerReply)) {
+            return;
+        }
         // The handler knows only that an operation was refused. A retry would be refused again.
         Reply newReply =
                 isTooLarge && handlerReply.equals(FailureReplies.of(Failure.OVERLOADED)) ? TOO_LARGE : handlerReply;
@@ -398,6 +402,11 @@ final class PendingCommand implements Call {
     public void answerByPushes() {
         hasNoReply = true;
         answer(Replies.OK);
+    }
+
+    @Override
+    public void useTarget(HiddenTarget target) {
+        connection.useTarget(target);
     }
 
     @Override
@@ -576,6 +585,10 @@ final class PendingCommand implements Call {
     @Nullable
     Reply reply() {
         return burst == null ? reply : burst.nextReply();
+    }
+
+    boolean hasAllReplies() {
+        return burst == null ? reply != null : burst.hasAllReplies();
     }
 
     RespVersion protocol() {

@@ -144,7 +144,7 @@ public final class FunctionCommands {
                 }
             };
             raise(
-                    sender.plan().replicas().keySet(),
+                    sender.plan().hostedReplicas().keySet(),
                     outcome.version(),
                     () -> awaitNodes(outcome.version(), System.nanoTime() + NODES_WAIT_NANOS, onRaised),
                     error -> call.answer(outcome.hasChanged() ? UNCONFIRMED : error));

@@ -3,6 +3,7 @@ package io.murmur.server.redis.group;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.actor.coordinator.OutcomeReceiver;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.GroupId;
@@ -46,6 +47,8 @@ public final class GroupListing {
     /// The number of rows that an estimated count reads from each group of a spread namespace.
     private static final int SAMPLE_ROWS = 32;
 
+    private static final int COUNTED_KEYS_MAX = 1_000;
+
     private final ClientOperations leaderless;
     private final Supplier<GroupPlan> plans;
     private final ClientCommands commands;
@@ -68,7 +71,9 @@ public final class GroupListing {
             GroupPlan plan, ClientOperation.Count count, long timeoutMillis, OutcomeReceiver receiver) {
         List<GroupId> groups = plan.groupsWithHome(count.partition());
         Sum sum = new Sum(1 + groups.size(), outcome -> receiver.onOutcome(outcome, null));
-        if (plan.hasLeaderless()) {
+        if (plan.hasLeaderless() && plan.settings().hasHiddenLeaderless() && !count.mayEstimate()) {
+            countVisible(count, (int) timeoutMillis, sum);
+        } else if (plan.hasLeaderless()) {
             leaderless.submit(count, timeoutMillis, (outcome, _) -> sum.add(outcome));
         } else {
             sum.add(new Outcome.Counted(KeyCounts.EMPTY));
@@ -102,11 +107,59 @@ public final class GroupListing {
             OutcomeReceiver receiver) {
         MergedPages pages = new MergedPages(1 + groups.size(), outcome -> receiver.onOutcome(outcome, null));
         if (includesLeaderless) {
-            leaderless.submit(list, timeoutMs, (outcome, _) -> pages.add(outcome));
+            listVisible(list, timeoutMs, pages::add);
         } else {
             pages.add(new Outcome.Listed(List.of(), 0, true));
         }
         groups.forEach(group -> list(group, list, timeoutMs, pages));
+    }
+
+    /// Lists leaderless keys without those of a hidden copy, which share their partitions.
+    private void listVisible(ClientOperation.List list, int timeoutMs, Consumer<Outcome> onPage) {
+        Namespaces namespaces = plans.get().settings();
+        boolean hasCopy = namespaces.hasHiddenLeaderless();
+        leaderless.submit(
+                list,
+                timeoutMs,
+                (outcome, _) -> onPage.accept(
+                        hasCopy && outcome instanceof Outcome.Listed(var keys, var nextHash, var isLast)
+                                ? new Outcome.Listed(
+                                        keys.stream()
+                                                .filter(key ->
+                                                        namespaces.of(key).isLeaderless())
+                                                .toList(),
+                                        nextHash,
+                                        isLast)
+                                : outcome));
+    }
+
+    /// Counts leaderless keys by listing them, because the counts of replicas would include a hidden copy.
+    private void countVisible(ClientOperation.Count count, int timeoutMs, Sum sum) {
+        Sum total = new Sum(Integer.bitCount(count.databases()), sum::add);
+        for (int database = 0; database < Key.DATABASES; database++) {
+            if ((count.databases() >>> database & 1) != 0) {
+                countVisible(
+                        new ClientOperation.List(count.partition(), 0, COUNTED_KEYS_MAX, database),
+                        0,
+                        timeoutMs,
+                        total);
+            }
+        }
+    }
+
+    private void countVisible(ClientOperation.List list, long earlierKeys, int timeoutMs, Sum sum) {
+        listVisible(list, timeoutMs, outcome -> {
+            if (!(outcome instanceof Outcome.Listed(var keys, var nextHash, var isLast))) {
+                sum.add(outcome);
+            } else if (isLast) {
+                long[] counts = new long[Key.DATABASES];
+                counts[list.database()] = earlierKeys + keys.size();
+                sum.add(new Outcome.Counted(KeyCounts.of(counts)));
+            } else {
+                var next = new ClientOperation.List(list.partition(), nextHash, list.limit(), list.database());
+                countVisible(next, earlierKeys + keys.size(), timeoutMs, sum);
+            }
+        });
     }
 
     private void list(GroupId group, ClientOperation.List list, int timeoutMs, MergedPages pages) {

@@ -40,7 +40,7 @@ record ScriptBroadcast(GroupSender sender, ScriptSubcommands scripts) {
     }
 
     private void sendToAll(Call call, Request command, Consumer<List<Reply>> whenDone) {
-        Set<GroupId> groups = sender.plan().replicas().keySet();
+        Set<GroupId> groups = sender.plan().hostedReplicas().keySet();
         if (groups.isEmpty()) {
             // The last namespace with groups has changed its protocol since the command was routed.
             whenDone.accept(List.of(FailureReplies.of(Failure.TRY_AGAIN)));

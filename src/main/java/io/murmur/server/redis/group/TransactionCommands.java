@@ -86,6 +86,7 @@ public final class TransactionCommands {
         boolean isOnce = call.request().size() > 1;
         boolean isDiscard = GroupTransactions.isDiscard(call.request());
         WatchedKeys watched = isDiscard ? WatchedKeys.NONE : session.watched();
+        boolean isWatchBroken = !isDiscard && session.isWatchBroken();
         session.watch(WatchedKeys.NONE);
         boolean isLeaderless = transaction.group() == null
                 && (transaction.isLeaderless() || !watched.leaderless().isEmpty());
@@ -103,8 +104,8 @@ public final class TransactionCommands {
         }
         NodeReplies replies = new NodeReplies(call, registry, transaction.nodeCommands());
         // With no command for a group and no watched key, no leader needs to be asked.
-        if (transaction.commands().isEmpty() && watched.equals(WatchedKeys.NONE)) {
-            replies.completeWith(isDiscard ? Replies.NULL_ARRAY : Replies.EMPTY_ARRAY);
+        if (isWatchBroken || (transaction.commands().isEmpty() && watched.equals(WatchedKeys.NONE))) {
+            replies.completeWith(isDiscard || isWatchBroken ? Replies.NULL_ARRAY : Replies.EMPTY_ARRAY);
         } else if (isLeaderless) {
             leaderless.execute(call, transaction, watched.leaderless(), replies::completeWith);
         } else if (groupTransactions != null) {

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.keyspace;
 
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.encoding.KeyType;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.leaderless.operation.message.ClientOperation;
@@ -44,6 +45,8 @@ final class Scan implements KeyWalk.Visitor {
     private final Call call;
     private final DataDependencies dependencies;
     private final KeyWalk walk;
+    private final Partitions partitions;
+    private final long switches;
     private final List<Key> matchingKeys = new ArrayList<>();
     private @Nullable GlobPattern pattern;
     private @Nullable String type;
@@ -54,8 +57,10 @@ final class Scan implements KeyWalk.Visitor {
     Scan(Call call, DataDependencies dependencies, ShownCluster cluster) {
         this.call = call;
         this.dependencies = dependencies;
+        this.partitions = cluster.snapshot().partitions();
+        this.switches = dependencies.namespaces().current().switches();
         Request request = call.request();
-        ScanCursor startCursor = positionOf(ScanCursor.parse(request.text(1)), cluster);
+        ScanCursor startCursor = positionOf(ScanCursor.parse(request.text(1)).unmarked(partitions, switches), cluster);
         this.walk = new KeyWalk(call, cluster, this, startCursor);
         for (int i = 2; i < request.size(); i += 2) {
             readOption(request, i);
@@ -162,7 +167,7 @@ final class Scan implements KeyWalk.Visitor {
     private Reply pageReply(ScanCursor next) {
         List<Reply> shown = new ArrayList<>(matchingKeys.size());
         matchingKeys.forEach(key -> shown.add(Reply.bulk(key.name())));
-        return Reply.array(Reply.bulk(next.toString()), new Reply.Array(shown));
+        return Reply.array(Reply.bulk(next.marked(partitions, switches).toString()), new Reply.Array(shown));
     }
 
     /// Reads the keys of a page to find their types, and keeps the keys that have the requested type.

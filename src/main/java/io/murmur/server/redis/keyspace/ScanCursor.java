@@ -1,6 +1,7 @@
 package io.murmur.server.redis.keyspace;
 
 import io.murmur.bytes.SlotHash;
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.resp.CommandError;
 import io.murmur.server.redis.cluster.SlotShare;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,33 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
         // Drops the two node indexes, and moves the hash bits to the top, which shifts out the prefix and the slot.
         long hash = bits >>> (2 * nodeBits) << (Long.SIZE - BITS_AFTER_SLOT + 2 * nodeBits);
         return new ScanCursor(new SlotShare(nodeIndexes >>> nodeBits, nodeIndexes & ((1 << nodeBits) - 1)), slot, hash);
+    }
+
+    /// Returns this position for a client. A move of keys changes their order, so the cursor records the number of
+    /// switches, as an offset from the first slot of its partition.
+    ScanCursor marked(Partitions partitions, long switches) {
+        return isEnd() || share == null || switches == 0
+                ? this
+                : new ScanCursor(share, firstSlotIn(partitions) + markOf(partitions, switches), hash);
+    }
+
+    /// Reverses [#marked]. Returns the beginning if keys have moved since, because the scan could otherwise skip them.
+    ScanCursor unmarked(Partitions partitions, long switches) {
+        if (isEnd() || share == null || switches == 0) {
+            return this;
+        }
+        int firstSlot = firstSlotIn(partitions);
+        return slot - firstSlot == markOf(partitions, switches)
+                ? new ScanCursor(share, firstSlot, hash)
+                : new ScanCursor(share, 0, 0);
+    }
+
+    private int firstSlotIn(Partitions partitions) {
+        return partitions.firstSlotOf(partitions.ofSlot(slot));
+    }
+
+    private static int markOf(Partitions partitions, long switches) {
+        return (int) (switches % partitions.slotsPerPartition());
     }
 
     /// Returns whether this cursor is past the last slot, which ends the scan.

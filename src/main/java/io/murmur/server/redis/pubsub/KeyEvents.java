@@ -25,14 +25,25 @@ public final class KeyEvents {
     private static final String EVENT_CLASSES = "g$lhszn";
 
     private final Broker broker;
+    private final boolean isSilent;
 
     public KeyEvents(Broker broker) {
+        this(broker, false);
+    }
+
+    private KeyEvents(Broker broker, boolean isSilent) {
         this.broker = broker;
+        this.isSilent = isSilent;
+    }
+
+    /// Returns an instance that publishes nothing, for writes that clients cannot see.
+    public KeyEvents silenced() {
+        return new KeyEvents(broker, true);
     }
 
     /// Publishes the events for one acknowledged write of a command.
     public void onWritten(Request request, ClientOperation.Put put, Outcome.Written outcome) {
-        if (!broker.events().publishesAny()) {
+        if (isSilent || !broker.events().publishesAny()) {
             return;
         }
         Key key = put.key();
@@ -79,7 +90,7 @@ public final class KeyEvents {
     ///     key
     /// @param lastKey the key of the command's last write, which is the source if the command moves a key
     public void onAnswered(Request request, Reply reply, Key firstKey, Key lastKey) {
-        if (!broker.wantsEvents('g')) {
+        if (isSilent || !broker.wantsEvents('g')) {
             return;
         }
         String name = commandName(request);
@@ -108,6 +119,9 @@ public final class KeyEvents {
 
     /// Publishes the keyspace events and messages of a command that the engine has executed.
     public void publish(List<Notice> notices) {
+        if (isSilent) {
+            return;
+        }
         for (Notice notice : notices) {
             switch (notice) {
                 case Notice.KeyEvent(var kind, var event, var key) -> broker.publishKeyEvent(kind, event, key);

@@ -76,6 +76,7 @@ public final class Session {
     private final ConnectionWrites writes = new ConnectionWrites();
     private final GroupOrder groupOrder = new GroupOrder(Safeguards.ALL);
     private volatile WatchedKeys watched = WatchedKeys.NONE;
+    private boolean isWatchBroken;
     private final SessionBuffers buffers = new SessionBuffers();
     private volatile boolean isBlocked;
     private String unwatchableHint = "";
@@ -221,6 +222,15 @@ public final class Session {
     /// drains the connection.
     public void onDisconnect() {
         isDisconnecting = true;
+        interruptBlocked();
+    }
+
+    public boolean isDisconnecting() {
+        return isDisconnecting;
+    }
+
+    /// Makes a blocked command end as if it had timed out.
+    public void interruptBlocked() {
         Runnable hook = disconnectHook;
         disconnectHook = null;
         if (hook != null) {
@@ -438,6 +448,19 @@ public final class Session {
 
     public void watch(WatchedKeys keys) {
         watched = keys;
+        isWatchBroken &= !keys.equals(WatchedKeys.NONE);
+    }
+
+    /// Makes the next `EXEC` reply with nil if any key is watched, as if that key had changed.
+    public void breakWatch() {
+        if (!watched.equals(WatchedKeys.NONE) && !watched.equals(WatchedKeys.UNWATCHABLE)) {
+            watched = WatchedKeys.NONE;
+            isWatchBroken = true;
+        }
+    }
+
+    public boolean isWatchBroken() {
+        return isWatchBroken;
     }
 
     /// Returns the causal session, which holds the events that this client has seen. Returns null unless the client

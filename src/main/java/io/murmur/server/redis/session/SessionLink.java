@@ -23,4 +23,10 @@ public interface SessionLink {
     /// Returns the interface through which a subscriber writes to the connection. Must be called on the connection's
     /// event loop.
     Subscriber.Outlet outlet();
+
+    /// Waits until the connection has no command in flight that can use a moving namespace.
+    ///
+    /// @param pause the epoch in which the pause of the move began
+    /// @return false if that pause has ended first
+    CompletionStage<Boolean> drainForMove(long pause);
 }

@@ -57,7 +57,8 @@ final class ClusterFormatTest {
                 List.of(A),
                 2,
                 0x55,
-                true);
+                true,
+                null);
         FormedCluster formed = new FormedCluster(
                 CLUSTER,
                 TERMS,

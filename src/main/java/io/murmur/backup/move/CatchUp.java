@@ -1,0 +1,107 @@
+package io.murmur.backup.move;
+
+import io.murmur.backup.export.ClusterReader;
+import io.murmur.backup.export.Layout;
+import io.murmur.backup.load.KeyNames;
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.cluster.namespace.KeyMove;
+import io.murmur.machine.Key;
+import io.murmur.server.http.status.PlanDocument;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// The second half of a run. It copies the changed keys in rounds until a round is short. It then pauses the clients,
+/// copies the last changes, and switches. If the pause ends first, the rounds continue.
+record CatchUp(
+        MovePlan plan,
+        long run,
+        Members members,
+        ClusterReader reader,
+        Layout.Namespace source,
+        HiddenCopy copy,
+        ProgressLine progress) {
+
+    private static final int PAUSES_MAX = 6;
+
+    /// The time for the first pause, besides its copying. Each further pause gets twice as much.
+    private static final long PAUSE_MILLIS_FIRST = 5_000;
+
+    void execute() throws IOException, CommandFailed, InterruptedException {
+        for (int pauses = 0; pauses < PAUSES_MAX; pauses++) {
+            long roundMillis = copyRounds();
+            members.allowPause((PAUSE_MILLIS_FIRST + 2 * roundMillis) << pauses);
+            if (switchInPause()) {
+                return;
+            }
+            members.allowPause(0);
+            progress.printLine("The pause has ended before the switch. Clients are served again until the next one.");
+        }
+        throw new CommandFailed(ExitCode.FAILURE, "no pause was long enough for the switch; check murmur status");
+    }
+
+    /// Copies changed keys until the pause should begin, and returns the time of the last round.
+    private long copyRounds() throws IOException, CommandFailed, InterruptedException {
+        long shownLimit = Pace.UNLIMITED;
+        while (true) {
+            if (members.writesPerSecond() != shownLimit) {
+                shownLimit = members.writesPerSecond();
+                progress.printLine("Clients write faster than the copy. Until the switch, each node admits "
+                        + shownLimit + " writes a second.");
+            }
+            long startNanos = System.nanoTime();
+            int keys = copyChanged();
+            long millis = millisSince(startNanos);
+            if (members.onRound(keys, millis)) {
+                return millis;
+            }
+        }
+    }
+
+    private int copyChanged() throws IOException, CommandFailed, InterruptedException {
+        List<Key> keys = members.takeChanged();
+        try (var _ = progress.showDuring(() -> "Copying " + KeyNames.count(keys.size(), "changed key"))) {
+            copy.copyAgain(keys);
+        }
+        return keys.size();
+    }
+
+    private boolean switchInPause() throws IOException, CommandFailed, InterruptedException {
+        long startNanos = System.nanoTime();
+        PlanDocument.Move paused =
+                plan.order(List.of("pause", Long.toString(run))).move();
+        if (paused == null
+                || !paused.isIn(KeyMove.Phase.PAUSED)
+                || !members.drain(paused.sinceEpoch(), reader.session())) {
+            return false;
+        }
+        copyChanged();
+        long lastToken = members.mayHaveIssuedTokens()
+                ? reader.lastToken(source)
+                : reader.fencingTokens().getOrDefault(source.name(), 0L);
+        try {
+            plan.order(List.of("switch", Long.toString(paused.sinceEpoch()), Long.toString(lastToken)));
+        } catch (CommandFailed _) {
+            // The switch may have been decided although its reply is an error.
+            if (!hasSwitched()) {
+                return false;
+            }
+        }
+        progress.printLine("Switched after a pause of " + millisSince(startNanos) + " ms.");
+        return true;
+    }
+
+    private boolean hasSwitched() throws CommandFailed, InterruptedException {
+        PlanDocument current = plan.current();
+        PlanDocument.Move move = current.move();
+        return current.running() == null
+                ? current.succeeded()
+                : move != null && move.run() == run && move.isIn(KeyMove.Phase.SWITCHED);
+    }
+
+    private static long millisSince(long startNanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+}

@@ -1,0 +1,121 @@
+package io.murmur.backup.move;
+
+import io.murmur.backup.export.KeySink;
+import io.murmur.backup.export.NamedKeyReader;
+import io.murmur.backup.load.KeyLoader;
+import io.murmur.backup.load.LoadResult;
+import io.murmur.backup.load.Payloads;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetCommand;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// Writes the keys of the source to the hidden copy. Not thread-safe.
+final class HiddenCopy implements KeySink, AutoCloseable {
+
+    /// The most changed keys that are copied together.
+    private static final int BATCH_KEYS = 4_096;
+
+    private final TargetCluster cluster;
+    private final TargetSession session;
+    private final KeyLoader loader;
+    private final KeyCheck check;
+    private final Members members;
+    private final NamedKeyReader source;
+    private final Consumer<String> out;
+
+    /// @param cluster the cluster with the hidden copy in place of the namespace
+    HiddenCopy(TargetCluster cluster, KeyCheck check, Members members, NamedKeyReader source, Consumer<String> out) {
+        this.source = source;
+        this.cluster = cluster;
+        this.session = cluster.session();
+        this.loader = new KeyLoader(cluster, true);
+        this.check = check;
+        this.members = members;
+        this.out = out;
+    }
+
+    @Override
+    public void add(DumpedKey key) throws CommandFailed, InterruptedException {
+        members.check();
+        check.check(key);
+        check.requireWhole(out);
+        loader.add(key);
+    }
+
+    /// The keys come again, and their new values must not be overtaken by the old ones. A key that does not come again
+    /// has been deleted, which its node has noted.
+    @Override
+    public void rewind() throws CommandFailed, InterruptedException {
+        finish();
+    }
+
+    /// Waits until all added keys are written.
+    void finish() throws CommandFailed, InterruptedException {
+        LoadResult result = loader.finish();
+        if (result.refused() > 0) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "the new protocol has refused "
+                            + result.refusals().getFirst().printable());
+        }
+    }
+
+    /// Makes these keys equal to those of the source.
+    void copyAgain(List<Key> keys) throws IOException, CommandFailed, InterruptedException {
+        if (members.hasUsedFences()) {
+            check.onNewFences();
+        }
+        if (members.hasUsedOnce()) {
+            check.onStoredReply();
+        }
+        check.requireWhole(out);
+        for (int from = 0; from < keys.size(); from += BATCH_KEYS) {
+            List<Key> batch = keys.subList(from, Math.min(keys.size(), from + BATCH_KEYS));
+            Set<Key> absent = new LinkedHashSet<>(batch);
+            Map<Key, Long> lastExpiries = new LinkedHashMap<>();
+            source.read(batch, key -> {
+                add(key);
+                lastExpiries.put(key.key(), Payloads.endOf(key));
+            });
+            finish();
+            // The loader skips a key that has expired, which would leave its earlier value in the copy.
+            lastExpiries.values().removeIf(end -> end <= cluster.nowMillis());
+            absent.removeAll(lastExpiries.keySet());
+            delete(absent);
+        }
+    }
+
+    private void delete(Set<Key> keys) throws CommandFailed, InterruptedException {
+        for (TargetSession.Result result : session.sendAll(
+                keys.stream().map(key -> TargetCommand.forKey(key, "DEL")).toList())) {
+            if (result.reply() instanceof Reply.Failure failure) {
+                throw new CommandFailed(ExitCode.FAILURE, "the cluster has refused DEL: " + failure.text());
+            }
+        }
+    }
+
+    void loadScripts(List<String> scripts) throws CommandFailed, InterruptedException {
+        for (String script : scripts) {
+            session.sendOrThrow(0, "SCRIPT", "LOAD", script.getBytes(StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    @Override
+    public void close() {
+        loader.close();
+        session.close();
+    }
+}

@@ -1,0 +1,18 @@
+package io.murmur.backup.move;
+
+import java.util.Locale;
+
+/// The data that a move cannot carry over, and therefore drops only if the operator allows it.
+
+public enum Loss {
+    SIBLINGS,
+    FENCES,
+
+    /// The replies of `KV.ONCE`.
+    REPLIES,
+    FEED;
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

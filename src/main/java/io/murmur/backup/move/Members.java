@@ -1,0 +1,204 @@
+package io.murmur.backup.move;
+
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.Pause;
+import io.murmur.transport.redis.Resp;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// The mover's connections to all members. They collect the names of changed keys, and renew the leases for the pause
+/// and for slowed writes. A thread does that twice a second, so that the nodes keep only few names.
+final class Members implements AutoCloseable {
+
+    /// A node has lost names, so the run cannot be completed.
+    static final class NamesLost extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NamesLost(String reason) {
+            super(reason);
+        }
+    }
+
+    private static final long POLL_MILLIS = 500;
+
+    /// After this time without a request, a node proposes to end the pause.
+    private static final long HOLD_LEASE_MILLIS = 3_000;
+
+    /// The share of the heap above which the collected names slow the writers down.
+    private static final int HEAP_DIVISOR = 8;
+
+    private static final int NAME_OVERHEAD_BYTES = 100;
+
+    private static final class Member {
+        private final TargetSession session;
+        private long ticket;
+        private long page;
+
+        Member(TargetSession session) {
+            this.session = session;
+        }
+    }
+
+    private final TargetCluster cluster;
+    private final long run;
+    private final List<Member> members;
+    private final Pace pace;
+    private final Set<Key> names = new LinkedHashSet<>();
+    private final Thread poller = Thread.ofVirtual().unstarted(this::poll);
+    private long nameBytes;
+    private volatile long pauseEndNanos = System.nanoTime();
+    private volatile boolean mayHaveIssuedTokens;
+    private volatile boolean hasUsedFences;
+    private volatile boolean hasUsedOnce;
+    private volatile @Nullable Exception failure;
+
+    Members(TargetCluster cluster, long run) {
+        this.cluster = cluster;
+        this.run = run;
+        this.members = cluster.sessionPerNode().stream().map(Member::new).toList();
+        this.pace = new Pace(members.size());
+    }
+
+    /// Makes all members note changed keys.
+    ///
+    /// @param count the number of members in the epoch
+    void begin(int count) throws CommandFailed, InterruptedException {
+        if (members.size() != count) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE, "a move needs the plain Redis port of every member; set murmur.ports.single");
+        }
+        for (Member member : members) {
+            member.ticket = Resp.number(member.session.sendOrThrow(0, "KV.MOVE", "BEGIN", run), 0);
+        }
+        poller.start();
+    }
+
+    private void poll() {
+        try {
+            while (true) {
+                Pause.millis(POLL_MILLIS);
+                collect();
+            }
+        } catch (CommandFailed | InterruptedException | RuntimeException failed) {
+            failure = failed;
+        }
+    }
+
+    /// Throws if a member could not be asked, or has lost names.
+    void check() throws CommandFailed {
+        switch (failure) {
+            case null -> {}
+            case CommandFailed failed -> throw failed;
+            case NamesLost lost -> throw lost;
+            case Exception other -> throw new IllegalStateException("the changed keys cannot be collected", other);
+        }
+    }
+
+    private synchronized void collect() throws CommandFailed, InterruptedException {
+        long bytesBefore = nameBytes;
+        int countBefore = names.size();
+        for (Member member : members) {
+            for (boolean isLast = false; !isLast; ) {
+                isLast = collectPage(member);
+            }
+        }
+        if (nameBytes > bytesBefore && nameBytes > Runtime.getRuntime().maxMemory() / HEAP_DIVISOR) {
+            pace.slowDown(TimeUnit.SECONDS.toMillis(names.size() - countBefore) / POLL_MILLIS);
+        }
+    }
+
+    private boolean collectPage(Member member) throws CommandFailed, InterruptedException {
+        long holdMillis =
+                Math.clamp(TimeUnit.NANOSECONDS.toMillis(pauseEndNanos - System.nanoTime()), 0, HOLD_LEASE_MILLIS);
+        Reply reply = member.session.send(
+                0, "KV.MOVE", "CHANGES", run, member.ticket, ++member.page, holdMillis, pace.writesPerSecond());
+        if (!(reply instanceof Reply.Array(var fields))) {
+            throw new NamesLost(reply instanceof Reply.Failure error ? error.message() : Resp.text(reply));
+        }
+        for (Reply name : Resp.elements(fields.getFirst())) {
+            Key key = Key.ofOwned(((Reply.Bulk) name).bytes());
+            nameBytes += names.add(key) ? NAME_OVERHEAD_BYTES + key.length() : 0;
+        }
+        if (Resp.number(fields.get(2), 0) == 1) {
+            mayHaveIssuedTokens = true;
+        }
+        if (Resp.number(fields.get(3), 0) == 1) {
+            hasUsedFences = true;
+        }
+        if (Resp.number(fields.get(4), 0) == 1) {
+            hasUsedOnce = true;
+        }
+        return Resp.number(fields.get(1), 0) == 1;
+    }
+
+    /// Returns the keys that have changed since the last call, up to the moment of this one.
+    synchronized List<Key> takeChanged() throws CommandFailed, InterruptedException {
+        check();
+        collect();
+        List<Key> changed = List.copyOf(names);
+        names.clear();
+        nameBytes = 0;
+        return changed;
+    }
+
+    /// See [Pace#onRound].
+    synchronized boolean onRound(long keys, long millis) {
+        return pace.onRound(keys, millis);
+    }
+
+    synchronized long writesPerSecond() {
+        return pace.writesPerSecond();
+    }
+
+    /// Allows a pause from now on, for at most this time.
+    void allowPause(long millis) throws CommandFailed, InterruptedException {
+        pauseEndNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        collect();
+    }
+
+    /// Waits until no client's command can use the source, and until all its changes are noted. Returns false if the
+    /// pause has ended first.
+    boolean drain(long pause, TargetSession session) throws CommandFailed, InterruptedException {
+        // These requests can take long, so they must not keep the poller from its connections.
+        List<TargetSession> sessions = cluster.sessionPerNode();
+        try {
+            for (TargetSession node : sessions) {
+                if (Resp.number(node.sendOrThrow(0, "KV.MOVE", "DRAIN", run, pause), 0) != 1) {
+                    return false;
+                }
+            }
+        } finally {
+            sessions.forEach(TargetSession::close);
+        }
+        session.sendOrThrow(0, "KV.MOVE", "SETTLE", run);
+        return true;
+    }
+
+    boolean mayHaveIssuedTokens() {
+        return mayHaveIssuedTokens;
+    }
+
+    boolean hasUsedOnce() {
+        return hasUsedOnce;
+    }
+
+    boolean hasUsedFences() {
+        return hasUsedFences;
+    }
+
+    @Override
+    public void close() {
+        poller.interrupt();
+        synchronized (this) {
+            members.forEach(member -> member.session.close());
+        }
+    }
+}

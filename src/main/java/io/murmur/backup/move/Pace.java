@@ -1,0 +1,47 @@
+package io.murmur.backup.move;
+
+import java.util.concurrent.TimeUnit;
+
+/// Decides after each round of copying changed keys whether the clients can be paused, or their writes must be slowed.
+/// A pure state machine.
+///
+/// The limit halves whenever a round has not shrunk by a quarter. At its lowest value the pause begins anyway, so the
+/// rounds always end.
+
+final class Pace {
+
+    static final long UNLIMITED = 0;
+
+    /// The longest round that is short enough to be repeated in the pause.
+    private static final long SHORT_ROUND_MILLIS = 300;
+
+    private final int nodes;
+    private long writesPerSecond = UNLIMITED;
+    private long lastKeys = Long.MAX_VALUE;
+
+    Pace(int nodes) {
+        this.nodes = nodes;
+    }
+
+    /// Returns the limit for each node.
+    long writesPerSecond() {
+        return writesPerSecond;
+    }
+
+    /// Records a round, and returns whether the pause should begin.
+    boolean onRound(long keys, long millis) {
+        boolean hasShrunk = keys < lastKeys - lastKeys / 4;
+        lastKeys = keys;
+        if (keys == 0 || millis <= SHORT_ROUND_MILLIS || (!hasShrunk && writesPerSecond == 1)) {
+            return true;
+        } else if (!hasShrunk) {
+            slowDown(TimeUnit.SECONDS.toMillis(keys) / millis);
+        }
+        return false;
+    }
+
+    /// Halves the limit. The first limit is half of `keysPerSecond`, for all nodes together.
+    void slowDown(long keysPerSecond) {
+        writesPerSecond = Math.max(1, (writesPerSecond == UNLIMITED ? keysPerSecond / nodes : writesPerSecond) / 2);
+    }
+}

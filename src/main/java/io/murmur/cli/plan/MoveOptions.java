@@ -1,0 +1,98 @@
+package io.murmur.cli.plan;
+
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.move.Loss;
+import io.murmur.backup.move.MovePlan;
+import io.murmur.backup.move.Mover;
+import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.StatusJson;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeClient;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options of `murmur plan commit --move-keys` and `murmur plan check`.
+final class MoveOptions {
+
+    @Option(
+            names = "--move-keys",
+            description =
+                    "Copy the keys of a namespace whose protocol changes. Keep the command running until it ends.")
+    private boolean movesKeys;
+
+    @Option(
+            names = "--drop",
+            paramLabel = "WHAT",
+            split = ",",
+            description = "Allow a move to lose siblings, fences, replies or feed.")
+    private List<String> dropped = List.of();
+
+    /// Returns what is wrong with the options, or null if they are valid.
+    @Nullable
+    String problemWith(String action) {
+        if (!(movesKeys ? action.equals(PlanCommand.COMMIT) : action.equals(PlanCommand.CHECK))) {
+            return "--move-keys can be used only with commit, and --drop only with it or with check.";
+        }
+        return allowed().size() == Set.copyOf(dropped).size()
+                ? null
+                : "--drop takes siblings, fences, replies or feed, separated by commas.";
+    }
+
+    private Set<Loss> allowed() {
+        return Stream.of(Loss.values())
+                .filter(loss -> dropped.contains(loss.word()))
+                .collect(Collectors.toSet());
+    }
+
+    /// Returns whether the draft or the running plan has keys to copy.
+    static boolean isNeededBy(PlanDocument plan) {
+        PlanDocument.Move move = plan.move();
+        return move != null && (move.isRunning() || move.phase().equals(PlanDocument.Move.DRAFTED));
+    }
+
+    /// Moves the keys, or without `--move-keys` only checks them.
+    void run(NodeClient client, PlanDocument plan, ProgressLine progress) throws CommandFailed, InterruptedException {
+        if (!isNeededBy(plan)) {
+            throw new CommandFailed(ExitCode.FAILURE, "the draft moves no keys; murmur plan shows it");
+        }
+        var access = new NodePlan(client, plan.cluster(), progress);
+        try {
+            Mover mover = new Mover(access, Objects.requireNonNull(plan.move()), allowed(), client.timeout(), progress);
+            if (movesKeys) {
+                mover.move();
+            } else {
+                mover.check();
+            }
+        } catch (IOException failed) {
+            throw new CommandFailed(ExitCode.FAILURE, String.valueOf(failed.getMessage()));
+        } finally {
+            progress.clear();
+        }
+    }
+
+    private record NodePlan(NodeClient client, String cluster, ProgressLine progress) implements MovePlan {
+
+        @Override
+        public PlanDocument current() throws CommandFailed, InterruptedException {
+            return client.get(PlanCommand.PATH, StatusJson::readPlan);
+        }
+
+        @Override
+        public PlanDocument order(List<String> words) throws CommandFailed, InterruptedException {
+            return client.post(PlanCommand.actionPath(cluster, PlanDocument.Move.ACTION, words), StatusJson::readPlan);
+        }
+
+        @Override
+        public TargetCluster discover() throws CommandFailed, InterruptedException {
+            return TargetCluster.discover(client, progress::printLine);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.murmur.server.redis.connection;
+
+import io.murmur.cluster.namespace.KeyMove;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.move.CommandGate;
+import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.session.SessionLink;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// One connection's part in a move of keys. It lets the next command wait while the [CommandGate] is closed, and
+/// finds out when the earlier ones have ended. Used only on the connection's event loop.
+///
+/// A blocked command would never end. It is therefore interrupted, and starts again after the pause.
+final class MoveHold {
+
+    private static final int POLL_MILLIS = 10;
+
+    /// How long a pause waits for the `EXEC` of an open transaction. A later `EXEC` fails if the switch comes first.
+    private static final long TRANSACTION_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /// A command fails after this time, for example because its node is cut off and cannot learn how the pause ended.
+    private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
+
+    private static final Reply WAITED_TOO_LONG =
+            new Reply.Failure("TRYAGAIN", "the keys of a namespace are being moved; not executed, try again");
+
+    private final Connection connection;
+    private final ConnectionLoop loop;
+    private final CommandGate gate;
+    private final Collection<PendingCommand> commands;
+
+    /// The epoch of the last pause for which this connection has reported that its commands have ended.
+    private long drainedPause;
+
+    private boolean isWaiting;
+    private boolean hasWaited;
+    private long waitingSinceNanos;
+
+    /// The blocked command that was interrupted, and whether it now waits for the end of the pause.
+    private @Nullable PendingCommand interrupted;
+
+    private boolean isParked;
+
+    /// @param commands the connection's commands whose replies have not been written
+    MoveHold(Connection connection, ConnectionLoop loop, CommandGate gate, Collection<PendingCommand> commands) {
+        this.connection = connection;
+        this.loop = loop;
+        this.gate = gate;
+        this.commands = commands;
+    }
+
+    /// Returns whether the connection must not read its next request yet.
+    boolean isWaiting() {
+        return isWaiting;
+    }
+
+    /// Returns whether a request may start. Otherwise it has been postponed or refused.
+    boolean admit(Request request) {
+        KeyMove move = gate.openMove();
+        // An open transaction may end, so that a pipeline is not cut in two.
+        boolean mayHold =
+                connection.session().transaction() == null || (move != null && move.sinceEpoch() == drainedPause);
+        if (gate.admits(request, mayHold)) {
+            hasWaited = false;
+            return true;
+        }
+        waitingSinceNanos = hasWaited ? waitingSinceNanos : System.nanoTime();
+        hasWaited = System.nanoTime() - waitingSinceNanos < WAIT_NANOS_MAX
+                || connection.session().transaction() != null;
+        if (!hasWaited) {
+            connection.refuse(WAITED_TOO_LONG);
+            return false;
+        }
+        connection.input().postpone(request);
+        isWaiting = true;
+        later(() -> {
+            isWaiting = false;
+            connection.advance();
+        });
+        return false;
+    }
+
+    private void later(Runnable task) {
+        var _ = loop.schedule(task, POLL_MILLIS);
+    }
+
+    /// See [SessionLink#drainForMove].
+    void drain(long pause, CompletableFuture<Boolean> drained) {
+        drain(pause, System.nanoTime() + TRANSACTION_NANOS, drained);
+    }
+
+    private void drain(long pause, long transactionEndNanos, CompletableFuture<Boolean> drained) {
+        Session session = connection.session();
+        List<PendingCommand> open = commands.stream().filter(this::isInFlight).toList();
+        if (!isPaused(pause)) {
+            drained.complete(false);
+        } else if (open.isEmpty() && (session.transaction() == null || System.nanoTime() - transactionEndNanos >= 0)) {
+            drainedPause = pause;
+            // The target knows neither the versions of watched keys nor the log indexes of the source.
+            session.breakWatch();
+            session.requireLeaders();
+            drained.complete(true);
+        } else {
+            open.stream().filter(PendingCommand::isBlocking).findFirst().ifPresent(this::interrupt);
+            later(() -> drain(pause, transactionEndNanos, drained));
+        }
+    }
+
+    private boolean isPaused(long pause) {
+        KeyMove move = gate.openMove();
+        return move != null && move.phase() == KeyMove.Phase.PAUSED && move.sinceEpoch() == pause;
+    }
+
+    private boolean isInFlight(PendingCommand command) {
+        return !command.hasAllReplies()
+                && !(isParked && command.equals(interrupted))
+                && command.requests().stream().anyMatch(request -> gate.useOf(request) != CommandGate.Use.NONE);
+    }
+
+    private void interrupt(PendingCommand command) {
+        // XREAD would resolve the id $ again, and could skip entries. So it ends as if it had timed out.
+        interrupted = gate.useOf(command.request()) == CommandGate.Use.WRITE ? command : null;
+        connection.session().interruptBlocked();
+    }
+
+    /// Returns whether a reply only says that the command was interrupted. The command then starts again later.
+    boolean restarts(PendingCommand command, Reply reply) {
+        if (!command.equals(interrupted)) {
+            return false;
+        }
+        isParked = reply.equals(Replies.NULL_ARRAY) || reply.equals(Replies.NULL);
+        if (isParked) {
+            later(() -> restart(command, reply));
+        } else {
+            interrupted = null;
+        }
+        return isParked;
+    }
+
+    private void restart(PendingCommand command, Reply timeout) {
+        // A client that has gone must not take an element.
+        boolean hasGone = connection.session().isDisconnecting();
+        if (!hasGone && !gate.admits(command.request(), true)) {
+            later(() -> restart(command, timeout));
+            return;
+        }
+        interrupted = null;
+        isParked = false;
+        command.run(hasGone ? () -> command.answer(timeout) : () -> connection.handleAgain(command));
+        connection.advance();
+    }
+}

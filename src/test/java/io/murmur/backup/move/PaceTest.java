@@ -1,0 +1,31 @@
+package io.murmur.backup.move;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class PaceTest {
+
+    private final Pace pace = new Pace(2);
+
+    @Test
+    void leavesWritersAloneWhileTheRoundsShrink() {
+        assertFalse(pace.onRound(100_000, 10_000));
+        assertFalse(pace.onRound(10_000, 1_000));
+        assertTrue(pace.onRound(1_000, 100));
+        assertEquals(Pace.UNLIMITED, pace.writesPerSecond());
+    }
+
+    @Test
+    void halvesTheLimitUntilEvenAnEndlessRoundLeadsToThePause() {
+        List<Long> limits = new ArrayList<>();
+        while (!pace.onRound(32, 1_000)) {
+            limits.add(pace.writesPerSecond());
+        }
+        assertEquals(List.of(Pace.UNLIMITED, 8L, 4L, 2L, 1L), limits);
+    }
+}
