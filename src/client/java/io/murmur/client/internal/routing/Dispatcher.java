@@ -30,6 +30,9 @@ public final class Dispatcher {
     /// replicas that may have it are down, which can take a long time.
     private static final int LEADERLESS_UNKNOWN_MAX = 3;
 
+    /// How often a call is repeated while the client may have yet to learn of a namespace's new protocol.
+    private static final int STALE_PROTOCOL_ATTEMPTS_MAX = 20;
+
     private final Transport transport;
     private final RandomGenerator random;
     private final LongSupplier wallMillis;
@@ -246,6 +249,17 @@ public final class Dispatcher {
             monitor.refreshTopologySoon(nowNanos);
             call.unknownReplies += code.equals(Errors.UNKNOWN) ? 1 : 0;
             retry(call, code.equals(Errors.UNKNOWN), nowNanos);
+        } else if (!scriptHasRun
+                && !call.mayHaveRun
+                && !call.isBatch
+                && call.identity().kind() == Identity.Kind.SEQUENCED
+                && call.attempts <= STALE_PROTOCOL_ATTEMPTS_MAX
+                && Errors.refusesOnce(error)) {
+            // The namespace may have moved to a leaderless protocol. The next attempt gets another kind of id.
+            identities.release(call.identity());
+            call.identity = null;
+            monitor.refreshTopologySoon(nowNanos);
+            retry(call, false, nowNanos);
         } else if (!call.isRead && Errors.isUndecided(error)) {
             call.mayHaveRun = true;
             abandon(call, "the node has an internal error");

@@ -19,7 +19,7 @@ final class Errors {
     /// The codes that a node returns before it checks for an earlier attempt. They do not show whether an earlier
     /// attempt was executed.
     static final Set<String> CODES_BEFORE_RETRY_LOOKUP =
-            Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "CROSSSLOT", ABORTED, "TOOLARGE", "SUPERSEDED");
+            Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "CROSSSLOT", ABORTED, "TOOLARGE", "SUPERSEDED", "READONLY");
 
     /// How the errors begin which prove that a script has not started, or that all its changes were discarded. If a
     /// server words one of them differently, the script counts as failed, which promises less.
@@ -65,6 +65,13 @@ final class Errors {
     /// Returns whether the node itself cannot tell if it has executed the command, because of a defect.
     static boolean isUndecided(Reply error) {
         return error.toString().startsWith("ERR internal error, see the log");
+    }
+
+    /// Returns whether a node has refused `KV.ONCE`, as it does for leaderless keys.
+    static boolean refusesOnce(Reply error) {
+        String text = error.toString();
+        return text.startsWith("NOTSUPPORTED KV.ONCE is for")
+                || (text.startsWith(ABORTED) && text.contains("with KV.ONCE, a transaction needs"));
     }
 
     /// Returns whether a node has discarded a transaction because one of its commands got a temporary error.
