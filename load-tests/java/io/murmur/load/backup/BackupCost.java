@@ -8,6 +8,7 @@ import io.murmur.load.scene.Commands;
 import io.murmur.load.target.Leader;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
+import io.murmur.load.target.Ports;
 import io.murmur.load.target.RespClient;
 import java.io.IOException;
 import java.io.Writer;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -32,7 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Measures `backup --to` and `restore` on three nodes.
+/// Measures `backup --to` and `restore` on three nodes, or a move of keys in comparison with them.
 @Command(
         name = "load-tests/run backup-cost",
         mixinStandardHelpOptions = true,
@@ -54,6 +56,7 @@ public final class BackupCost implements Callable<Integer> {
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final long LIMIT_MILLIS = 180_000;
     private static final int BASELINE_SECONDS = 10;
+    private static final int MOVE_WRITES_PER_SECOND = 1_000;
     private static final Pattern UPLOADED = Pattern.compile("Uploaded ([0-9.]+) MiB");
     private static final Pattern PEAK = Pattern.compile("VmHWM:\\s*(\\d+) kB");
     private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
@@ -68,6 +71,14 @@ public final class BackupCost implements Callable<Integer> {
 
     @Option(names = "--mixed", description = "Uses equally many expiring strings, hashes, sets and sorted sets.")
     private boolean isMixed;
+
+    @Option(
+            names = "--move-to",
+            paramLabel = "PROTOCOL",
+            description =
+                    "Moves the keys to this protocol under 1,000 writes a second instead, and compares that with a"
+                            + " backup and its restore.")
+    private String movedProtocol = "";
 
     @Mixin
     private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/backup-cost.txt");
@@ -97,6 +108,67 @@ public final class BackupCost implements Callable<Integer> {
         Commands.succeed(List.of(options.program().toString(), "--version"));
         findings.say(Machine.description());
         String target = data.resolve("backups").toString();
+        if (movedProtocol.isEmpty()) {
+            measureBackups(target);
+        } else {
+            measureMove(target);
+        }
+        options.writeReport(findings.report());
+        return findings.allKept() ? 0 : 1;
+    }
+
+    private void measureMove(String target) throws IOException, InterruptedException, ExecutionException {
+        double seconds;
+        ProgramResult move;
+        try (MurmurFleet source = start("source")) {
+            pipe(source, 1);
+            seconds = report("backup", murmur(source, "backup", "--to", target)).seconds();
+            move = moveBesideWriters(source);
+        }
+        protocol = movedProtocol;
+        try (MurmurFleet restored = start("restored")) {
+            seconds += report("restore", murmur(restored, "restore", "--from", target))
+                    .seconds();
+        }
+        findings.say(String.format(Locale.ROOT, "move against backup and restore: %.2f", move.seconds() / seconds));
+    }
+
+    private ProgramResult moveBesideWriters(MurmurFleet fleet)
+            throws IOException, InterruptedException, ExecutionException {
+        SteadyWriters writers = new SteadyWriters(fleet, keys, MOVE_WRITES_PER_SECOND);
+        for (String name : List.of("after the load", "before the move")) {
+            long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(BASELINE_SECONDS);
+            findings.say("clients " + name + ": " + writers.write(() -> System.nanoTime() - endNanos >= 0));
+        }
+        murmur(fleet, "plan", "namespace", "default", "protocol=" + movedProtocol);
+        FutureTask<ProgramResult> move =
+                new FutureTask<>(() -> murmur(fleet, "plan", "commit", "--move-keys", "--no-watch"));
+        Thread.ofPlatform().daemon().start(move);
+        findings.say("clients during the move: " + writers.write(move::isDone));
+        move.get()
+                .output()
+                .lines()
+                .filter(line -> line.matches("(Switched|Clients|The pause|The copy).*"))
+                .forEach(findings::say);
+        report("move", move.get());
+        // The protocol has changed, so no node is a better entry than another.
+        report(
+                "deletion of the source",
+                run(
+                        fleet,
+                        new ProcessBuilder(
+                                options.program().toString(), "plan", "watch", "--address", fleet.httpServer(0))));
+        findings.say(writers.verify() + " written keys have their last values");
+        try (RespClient client = new RespClient(
+                Ports.loopback(Objects.requireNonNull(
+                        questionsTo(fleet).status(0).node().singlePort())),
+                TIMEOUT_MILLIS)) {
+            client.expect(keys, "DBSIZE");
+        }
+        return move.get();
+    }
+
+    private void measureBackups(String target) throws IOException, InterruptedException, ExecutionException {
         ProgramResult pipe;
         try (MurmurFleet source = start("source")) {
             pipe = report("redis-cli --pipe", pipe(source, 1));
@@ -119,8 +191,6 @@ public final class BackupCost implements Callable<Integer> {
                 findings.fault("the restore was slower than redis-cli --pipe");
             }
         }
-        options.writeReport(findings.report());
-        return findings.allKept() ? 0 : 1;
     }
 
     private MurmurFleet start(String name) throws IOException {
