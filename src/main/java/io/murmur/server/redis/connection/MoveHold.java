@@ -7,6 +7,7 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.move.CommandGate;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.SessionLink;
+import io.murmur.server.redis.session.Transaction;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,7 @@ final class MoveHold {
     /// A command fails after this time, for example because its node is cut off and cannot learn how the pause ended.
     private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-    private static final Reply WAITED_TOO_LONG =
+    private static final Reply.Failure WAITED_TOO_LONG =
             new Reply.Failure("TRYAGAIN", "the keys of a namespace are being moved; not executed, try again");
 
     private final Connection connection;
@@ -39,7 +40,10 @@ final class MoveHold {
     private long drainedPause;
 
     private boolean isWaiting;
-    private boolean hasWaited;
+
+    /// The epoch that began the phase in which this connection has been waiting, or 0.
+    private long waitingEpoch;
+
     private long waitingSinceNanos;
 
     /// The blocked command that was interrupted, and whether it now waits for the end of the pause.
@@ -63,19 +67,15 @@ final class MoveHold {
     /// Returns whether a request may start. Otherwise it has been postponed or refused.
     boolean admit(Request request) {
         KeyMove move = gate.openMove();
+        Transaction transaction = connection.session().transaction();
         // An open transaction may end, so that a pipeline is not cut in two.
-        boolean mayHold =
-                connection.session().transaction() == null || (move != null && move.sinceEpoch() == drainedPause);
+        boolean mayHold = transaction == null || (move != null && move.sinceEpoch() == drainedPause);
         if (gate.admits(request, mayHold)) {
-            hasWaited = false;
+            // All commands of a pipeline share the time that they may wait for one pause.
+            waitingEpoch = move != null && move.phase() == KeyMove.Phase.PAUSED ? waitingEpoch : 0;
             return true;
-        }
-        waitingSinceNanos = hasWaited ? waitingSinceNanos : System.nanoTime();
-        hasWaited = System.nanoTime() - waitingSinceNanos < WAIT_NANOS_MAX
-                || connection.session().transaction() != null;
-        if (!hasWaited) {
-            connection.refuse(WAITED_TOO_LONG);
-            return false;
+        } else if (hasWaitedTooLong()) {
+            return giveUp(request, transaction);
         }
         connection.input().postpone(request);
         isWaiting = true;
@@ -84,6 +84,31 @@ final class MoveHold {
             connection.advance();
         });
         return false;
+    }
+
+    /// Starts the clock at the first call in a phase.
+    private boolean hasWaitedTooLong() {
+        KeyMove move = gate.openMove();
+        if (move != null && move.sinceEpoch() != waitingEpoch) {
+            waitingEpoch = move.sinceEpoch();
+            waitingSinceNanos = gate.nanoTime();
+        }
+        return move != null && gate.nanoTime() - waitingSinceNanos >= WAIT_NANOS_MAX;
+    }
+
+    /// Makes a request fail, and returns whether it must start nevertheless. A transaction fails as a whole at `EXEC`,
+    /// because after a refused `MULTI`, the rest of the pipeline would run as single commands.
+    private boolean giveUp(Request request, @Nullable Transaction transaction) {
+        if (transaction != null) {
+            transaction.fail(WAITED_TOO_LONG);
+        } else if (request.is(0, "MULTI")) {
+            // The mover does not wait for this transaction, so the pause holds its commands.
+            drainedPause = waitingEpoch;
+        } else {
+            connection.refuse(WAITED_TOO_LONG);
+            return false;
+        }
+        return true;
     }
 
     private void later(Runnable task) {
@@ -146,13 +171,15 @@ final class MoveHold {
     private void restart(PendingCommand command, Reply timeout) {
         // A client that has gone must not take an element.
         boolean hasGone = connection.session().isDisconnecting();
-        if (!hasGone && !gate.admits(command.request(), true)) {
+        boolean mayStart = !hasGone && gate.admits(command.request(), true);
+        if (!hasGone && !mayStart && !hasWaitedTooLong()) {
             later(() -> restart(command, timeout));
             return;
         }
         interrupted = null;
         isParked = false;
-        command.run(hasGone ? () -> command.answer(timeout) : () -> connection.handleAgain(command));
+        Reply otherwise = hasGone ? timeout : WAITED_TOO_LONG;
+        command.run(mayStart ? () -> connection.handleAgain(command) : () -> command.answer(otherwise));
         connection.advance();
     }
 }

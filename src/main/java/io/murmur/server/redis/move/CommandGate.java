@@ -57,6 +57,11 @@ public final class CommandGate {
         this.nextWriteNanos = holdUntilNanos;
     }
 
+    /// Returns the time by which waits for this gate are measured.
+    public long nanoTime() {
+        return nanoClock.getAsLong();
+    }
+
     /// Returns the move that is not decided yet, or null if there is none.
     public @Nullable KeyMove openMove() {
         KeyMove move = namespaces.current().move();
@@ -80,9 +85,11 @@ public final class CommandGate {
         Request command = WriteKind.unwrap(request);
         boolean isHeld = move.phase() == KeyMove.Phase.PAUSED && mayHold;
         Use use = useOf(command);
+        // The writes of a transaction take their turns when they are queued.
+        boolean needsTurn = use == Use.WRITE && move.phase() == KeyMove.Phase.COPYING && !command.is(0, "EXEC");
         if (use == Use.NONE) {
             return !(isHeld && command.is(0, "MULTI"));
-        } else if (isHeld || (use == Use.WRITE && move.phase() == KeyMove.Phase.COPYING && !takeTurn())) {
+        } else if (isHeld || (needsTurn && !takeTurn())) {
             return false;
         }
         CommandFacts facts = factsOf(command);

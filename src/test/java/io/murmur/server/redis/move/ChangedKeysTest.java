@@ -91,6 +91,7 @@ final class ChangedKeysTest {
         assertFalse(admits("SET m:k v"));
         assertTrue(admits("GET m:k"));
         assertTrue(admits("SET k v"));
+        assertTrue(admits("EXEC"));
 
         nanos += TimeUnit.SECONDS.toNanos(5);
         assertTrue(admits("SET m:k v"));
