@@ -180,7 +180,7 @@ final class NodeReplicas {
                 decider,
                 new LaneRunners(
                         context.users().users().commands(),
-                        known,
+                        leaderlessNamespaces,
                         messaging.broker(),
                         messaging.monitors(),
                         known.functions()::get,

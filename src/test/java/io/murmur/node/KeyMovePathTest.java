@@ -261,9 +261,23 @@ final class KeyMovePathTest {
         nodes.plan(1, "watch").assertIs(1, "The last plan was aborted");
         assertEveryType(3);
 
+        // A long list is loaded in pieces, with commands that a read-only namespace refuses to its clients.
+        String element = "x".repeat(1_000);
+        IntStream.range(0, 6)
+                .forEach(_ -> write(Stream.concat(
+                                Stream.of("RPUSH", "m:long"),
+                                Stream.generate(() -> element).limit(200))
+                        .toArray(String[]::new)));
+        nodes.plan(1, "namespace m access=read-only").assertIs(0, "Draft");
+        nodes.plan(1, "commit").assertIs(0, DONE);
         nodes.plan(1, "namespace m protocol=passive").assertIs(0, "Draft");
         beginAndAbandon();
         nodes.plan(2, "commit --move-keys").assertIs(0, DONE);
+        assertTrue(nodes.ask(1, "SET", "m:text", "refused").startsWith("-READONLY"));
+        nodes.plan(1, "namespace m access=read-write").assertIs(0, "Draft");
+        assertEquals(0, nodes.plan(1, "commit").exitCode());
+        await("writes are allowed", () -> nodes.ask(3, "DEL", "m:none").equals("0"));
+        assertEquals("1200", nodes.ask(3, "LLEN", "m:long"));
         assertEquals("0", nodes.ask(3, "EXISTS", "m:leftover"));
         assertEveryType(3);
     }
