@@ -52,32 +52,45 @@ record CatchUp(
                         + shownLimit + " writes a second.");
             }
             long startNanos = System.nanoTime();
-            int keys = copyChanged();
+            List<Key> keys = members.takeChanged();
+            copy(keys);
             long millis = millisSince(startNanos);
-            if (members.onRound(keys, millis)) {
+            if (members.onRound(keys.size(), millis)) {
                 return millis;
             }
         }
     }
 
-    private int copyChanged() throws IOException, CommandFailed, InterruptedException {
-        List<Key> keys = members.takeChanged();
+    /// Returns whether any of the keys exists.
+    private boolean copy(List<Key> keys) throws IOException, CommandFailed, InterruptedException {
         try (var _ = progress.showDuring(() -> "Copying " + KeyNames.count(keys.size(), "changed key"))) {
-            copy.copyAgain(keys);
+            return copy.copyAgain(keys);
         }
-        return keys.size();
+    }
+
+    /// Copies the last changes. Returns false if the pause has ended first.
+    ///
+    /// A command whose client has stopped waiting can still run during a round, which may then copy only some of
+    /// its keys. So the rounds go on until a later one finds no key that exists. They cannot wait for an empty
+    /// round, because keys go on expiring.
+    private boolean copyLastChanges(long pause) throws IOException, CommandFailed, InterruptedException {
+        for (int round = 0; members.drain(pause, reader.session()); round++) {
+            List<Key> keys = members.takeChanged();
+            boolean anyExists = copy(keys);
+            if (keys.isEmpty() || (round > 0 && !anyExists)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean switchInPause() throws IOException, CommandFailed, InterruptedException {
         long startNanos = System.nanoTime();
         PlanDocument.Move paused =
                 plan.order(List.of("pause", Long.toString(run))).move();
-        if (paused == null
-                || !paused.isIn(KeyMove.Phase.PAUSED)
-                || !members.drain(paused.sinceEpoch(), reader.session())) {
+        if (paused == null || !paused.isIn(KeyMove.Phase.PAUSED) || !copyLastChanges(paused.sinceEpoch())) {
             return false;
         }
-        copyChanged();
         long lastToken = members.mayHaveIssuedTokens()
                 ? reader.lastToken(source)
                 : reader.fencingTokens().getOrDefault(source.name(), 0L);

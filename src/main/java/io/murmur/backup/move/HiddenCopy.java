@@ -74,7 +74,9 @@ final class HiddenCopy implements KeySink, AutoCloseable {
     }
 
     /// Makes these keys equal to those of the source.
-    void copyAgain(List<Key> keys) throws IOException, CommandFailed, InterruptedException {
+    ///
+    /// @return whether any of the keys exists
+    boolean copyAgain(List<Key> keys) throws IOException, CommandFailed, InterruptedException {
         if (members.hasUsedFences()) {
             check.onNewFences();
         }
@@ -82,6 +84,7 @@ final class HiddenCopy implements KeySink, AutoCloseable {
             check.onStoredReply();
         }
         check.requireWhole(out);
+        boolean anyExists = false;
         for (int from = 0; from < keys.size(); from += BATCH_KEYS) {
             List<Key> batch = keys.subList(from, Math.min(keys.size(), from + BATCH_KEYS));
             Set<Key> absent = new LinkedHashSet<>(batch);
@@ -95,7 +98,9 @@ final class HiddenCopy implements KeySink, AutoCloseable {
             lastExpiries.values().removeIf(end -> end <= cluster.nowMillis());
             absent.removeAll(lastExpiries.keySet());
             delete(absent);
+            anyExists |= !lastExpiries.isEmpty();
         }
+        return anyExists;
     }
 
     private void delete(Set<Key> keys) throws CommandFailed, InterruptedException {

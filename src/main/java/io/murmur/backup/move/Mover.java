@@ -162,8 +162,10 @@ public final class Mover {
                 return Objects.requireNonNull(plan.order(List.of("begin")).move())
                         .run();
             } catch (CommandFailed refused) {
-                if (!move.isRunning() || System.nanoTime() - endNanos > 0) {
+                if (!move.isRunning()) {
                     throw refused;
+                } else if (System.nanoTime() - endNanos > 0) {
+                    throw cancel(move.run(), refused);
                 }
                 progress.show(() -> "Waiting: " + refused.getMessage());
                 Pause.millis(POLL_MILLIS);
@@ -171,13 +173,19 @@ public final class Mover {
         }
     }
 
-    /// Returns the number of members.
+    /// Returns the number of members. The timeout counts only while one is unreachable, because deleting the copy of
+    /// an earlier run can take long.
     private int awaitCopying(long run) throws CommandFailed, InterruptedException {
+        long reachedNanos = System.nanoTime();
         while (true) {
             PlanDocument current = plan.current();
             PlanDocument.Move move = current.move();
             if (move == null || move.run() != run || !move.isIn(KeyMove.Phase.PREPARING)) {
                 return current.nodes().size();
+            } else if (current.nodes().stream().allMatch(PlanDocument.Node::reachable)) {
+                reachedNanos = System.nanoTime();
+            } else if (System.nanoTime() - reachedNanos > timeout.toNanos()) {
+                throw new CommandFailed(ExitCode.FAILURE, "a member is unreachable; murmur status names it");
             }
             progress.show(() -> "Waiting for "
                     + String.join(
