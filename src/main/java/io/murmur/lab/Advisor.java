@@ -51,7 +51,7 @@ final class Advisor {
                         reasons(need, best),
                         best.protocol().hocon(NAMESPACE),
                         "bin/murmur plan namespace " + NAMESPACE + " "
-                                + String.join(" ", best.protocol().settings()) + "\nbin/murmur plan commit",
+                                + String.join(" ", best.protocol().settings()) + "\nbin/murmur plan commit --move-keys",
                         alternatives,
                         placement))
                 .orElseGet(() -> new Recommendation(

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param protocol the recommended protocol; null if no measured protocol meets the need
 /// @param reasons the sentences that explain the choice
 /// @param hocon the configuration of a namespace `app` with this protocol; null if there is no protocol
-/// @param plan the commands that add that namespace to a running cluster; null if there is no protocol
+/// @param plan the commands that add or change that namespace in a running cluster; null if there is no protocol
 /// @param alternatives the best protocol for each other need
 /// @param placement where leaders and proposers should be
 record Recommendation(

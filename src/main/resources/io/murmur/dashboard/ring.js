@@ -51,7 +51,7 @@ function drawing({ partitions: { each }, cluster }, classOf) {
   );
 }
 
-function progress({ running, draft, outcome, warnings = [] }) {
+function progress({ running, draft, move, outcome, warnings = [] }) {
   const list = (sentences) =>
     sentences.length > 0 &&
     html(
@@ -76,7 +76,8 @@ function progress({ running, draft, outcome, warnings = [] }) {
     );
   }
   if (draft) {
-    const cost = ` ${plural(draft.moves, "move")}, about ${bytes(draft.bytes)}. ${draft.refusal ?? "bin/murmur plan commit starts it."}`;
+    const start = `bin/murmur plan commit${move?.phase === "drafted" ? " --move-keys" : ""} starts it.`;
+    const cost = ` ${plural(draft.moves, "move")}, about ${bytes(draft.bytes)}. ${draft.refusal ?? start}`;
     parts.push(html("p", {}, badge("plain", "draft"), cost), list(draft.changes));
   }
   return [parts.length > 0 ? parts : empty("No plan is running. ", outcome), list(warnings)];

@@ -78,6 +78,7 @@ final class LabIT {
                 "Proposers of paxos: 16 in Ohio",
                 "Leaders are fastest in Ohio",
                 "BLOCKED until the restart",
+                "bin/murmur plan commit --move-keys",
                 "murmur.namespaces.app { protocol = ")) {
             assertTrue(text("out").contains(part), () -> text("out"));
         }
@@ -92,6 +93,7 @@ final class LabIT {
             browser.open(folder.resolve("murmur-lab.html").toUri().toString());
             browser.awaitText(
                     "Recommendation: ",
+                    "bin/murmur plan commit --move-keys",
                     "Local reads of raft",
                     "keys named " + MARKUP,
                     MARKUP + "-partition",
