@@ -52,7 +52,10 @@ record CatchUp(
                         + shownLimit + " writes a second.");
             }
             long startNanos = System.nanoTime();
-            List<Key> keys = members.takeChanged();
+            List<Key> keys;
+            try (var _ = progress.showDuring(() -> "Asking all members for the changed keys")) {
+                keys = members.takeChanged();
+            }
             copy(keys);
             long millis = millisSince(startNanos);
             if (members.onRound(keys.size(), millis)) {

@@ -83,11 +83,20 @@ final class Members implements AutoCloseable {
 
     private void poll() {
         try {
-            while (true) {
+            while (failure == null) {
                 Pause.millis(POLL_MILLIS);
-                collect();
+                collectOrFail();
             }
-        } catch (CommandFailed | InterruptedException | RuntimeException failed) {
+        } catch (InterruptedException _) {
+            // The run has ended.
+        }
+    }
+
+    /// Stores a failure before it releases the lock, so that the mover does not wait for the same member again.
+    private synchronized void collectOrFail() throws InterruptedException {
+        try {
+            collect();
+        } catch (CommandFailed | RuntimeException failed) {
             failure = failed;
         }
     }
@@ -159,7 +168,8 @@ final class Members implements AutoCloseable {
     }
 
     /// Allows a pause from now on, for at most this time.
-    void allowPause(long millis) throws CommandFailed, InterruptedException {
+    synchronized void allowPause(long millis) throws CommandFailed, InterruptedException {
+        check();
         pauseEndNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         collect();
     }
