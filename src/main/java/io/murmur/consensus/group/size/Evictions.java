@@ -2,7 +2,6 @@ package io.murmur.consensus.group.size;
 
 import io.murmur.capacity.Evictable;
 import io.murmur.capacity.EvictionPace;
-import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.capacity.Usage;
 import io.murmur.capacity.VictimSearch;
 import io.murmur.capacity.VictimSearch.Found;
@@ -69,7 +68,7 @@ public final class Evictions {
     private final SizeCounter sizes;
     private final LockTable locks;
     private final Predicate<Key> isUncommitted;
-    private final NamespaceCapacity capacity;
+    private final CommandEnvironment environment;
     private final int partition;
     private final Eviction eviction;
     private final Safeguards safeguards;
@@ -98,7 +97,7 @@ public final class Evictions {
         this.sizes = sizes;
         this.locks = locks;
         this.isUncommitted = isUncommitted;
-        this.capacity = environment.capacity();
+        this.environment = environment;
         this.partition = environment.partition();
         this.eviction = new Eviction(safeguards);
         this.safeguards = safeguards;
@@ -121,7 +120,7 @@ public final class Evictions {
         boolean isDue = false;
         for (int rest = sizes.complete(); rest != 0; rest &= rest - 1) {
             int number = Integer.numberOfTrailingZeros(rest);
-            isDue |= bytesDue(number, nanos) > 0 || capacity.needsSample(partition, number);
+            isDue |= bytesDue(number, nanos) > 0 || environment.capacity().needsSample(partition, number);
         }
         // Otherwise the first step after a pause would be a long one, during which all clients wait.
         writtenKeys = isDue ? writtenKeys : 0;
@@ -129,8 +128,8 @@ public final class Evictions {
     }
 
     private long bytesDue(int number, long nanos) {
-        double share = capacity.excessShare(number);
-        Evictable rule = share > 0 ? capacity.evictable(number) : Evictable.NONE;
+        double share = environment.capacity().excessShare(number);
+        Evictable rule = share > 0 ? environment.capacity().evictable(number) : Evictable.NONE;
         Database database = databases.get(number);
         if (rule == Evictable.NONE) {
             return database == null ? 0 : database.pace.bytesDue(0, Usage.NONE, nanos);
@@ -142,7 +141,8 @@ public final class Evictions {
             database.rule = rule;
             database.sweep.recordCandidate();
         }
-        boolean owesShare = !database.sweep.isExhausted() && capacity.mayHaveVictims(partition, number);
+        boolean owesShare =
+                !database.sweep.isExhausted() && environment.capacity().mayHaveVictims(partition, number);
         long bytes = database.pace.bytesDue(owesShare ? share : 0, sizes.usage(number), nanos);
         return nanos - database.resumeNanos < 0 ? 0 : bytes;
     }
@@ -174,14 +174,14 @@ public final class Evictions {
             // The excess may have begun only now, so that the rule is still that of an earlier one.
             if (database != null
                     && (bytes > 0
-                            || (capacity.needsSample(partition, number)
-                                    && database.rule == capacity.evictable(number)))) {
+                            || (environment.capacity().needsSample(partition, number)
+                                    && database.rule == environment.capacity().evictable(number)))) {
                 lastDatabase = number;
                 // A step grows with the writes since the last one, so that it keeps up with pipelines.
                 int keysMax = (int) Math.min(STEP_KEYS_MAX, step.stepRows() + 2 * writtenKeys);
                 writtenKeys = 0;
-                List<Found<KeyedRow>> victims =
-                        search(database, bytes, keysMax, step).chooseUpToHalf(bytes, capacity.cutoff(number));
+                List<Found<KeyedRow>> victims = search(database, bytes, keysMax, step)
+                        .chooseUpToHalf(bytes, environment.capacity().cutoff(number));
                 delete(database, victims, workspace);
                 return victims.stream().mapToLong(Found::written).max().orElse(0);
             }
@@ -191,12 +191,15 @@ public final class Evictions {
 
     private VictimSearch<KeyedRow> search(Database database, long bytesWanted, int keysMax, GroupStep step) {
         long keysWanted = VictimSearch.keysIn(bytesWanted, sizes.usage(database.number));
-        int countMin = capacity.needsSample(partition, database.number) ? Victims.SAMPLE_CANDIDATES : CANDIDATES_MIN;
+        int countMin = environment.capacity().needsSample(partition, database.number)
+                ? Victims.SAMPLE_CANDIDATES
+                : CANDIDATES_MIN;
         List<KeyedRow> found = database.sweep.next(
                 Math.max(countMin, Victims.CANDIDATES_PER_VICTIM_MIN * (int) Math.min(keysWanted, keysMax)),
                 Math.max(countMin, Victims.CANDIDATES_PER_VICTIM * keysMax),
                 row -> eviction.allows(row.key(), row.row().item(), database.rule));
-        VictimSearch<KeyedRow> candidates = VictimSearch.inPartition(capacity, database.number, partition);
+        VictimSearch<KeyedRow> candidates =
+                VictimSearch.inPartition(environment.capacity(), database.number, partition);
         for (KeyedRow row : found) {
             Key key = row.key();
             if (!isInUse(key)) {
@@ -233,7 +236,7 @@ public final class Evictions {
         }
         sizes.measure(workspace, deleted::get);
         if (evictedKeys > 0) {
-            capacity.recordEvictions(database.number, evictedKeys);
+            environment.capacity().recordEvictions(database.number, evictedKeys);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.murmur.consensus.group.size;
 
-import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.capacity.Usage;
 import io.murmur.consensus.group.locks.LockTable;
 import io.murmur.engine.keyspace.CommandEnvironment;
@@ -37,7 +36,6 @@ public final class SizeCounter {
 
     private final DatabaseSizes sizes;
     private final CommandEnvironment environment;
-    private final NamespaceCapacity capacity;
     private final LockTable locks;
     private final Safeguards safeguards;
 
@@ -66,7 +64,6 @@ public final class SizeCounter {
         this.doubtful = mayHaveLostRows ? sizes.counted() : 0;
         this.locks = locks;
         this.environment = environment;
-        this.capacity = environment.capacity();
         this.safeguards = safeguards;
     }
 
@@ -104,7 +101,8 @@ public final class SizeCounter {
     }
 
     private boolean mustCount(Key key) {
-        return safeguards.has(Safeguard.COUNT_STORED_DATABASES) || key.isInAnyOf(capacity.limitedDatabases());
+        return safeguards.has(Safeguard.COUNT_STORED_DATABASES)
+                || key.isInAnyOf(environment.capacity().limitedDatabases());
     }
 
     /// Counts the changes of a workspace. Must be called just before they join the newest state.
@@ -141,7 +139,7 @@ public final class SizeCounter {
 
     /// Returns whether [#scan] has work, because a limit was added or removed.
     public boolean needsScan() {
-        int limited = capacity.limitedDatabases();
+        int limited = environment.capacity().limitedDatabases();
         return (limited != sizes.counted() || limited != complete()) && environment.hasSizeLimits();
     }
 
@@ -151,7 +149,7 @@ public final class SizeCounter {
     /// @param workspace receives the heads of the collections that had to be measured. Pass it to [#add] next
     /// @param rowsMax the approximate number of rows to read
     public void scan(StoredKeys keys, Workspace workspace, int rowsMax) {
-        int limited = capacity.limitedDatabases();
+        int limited = environment.capacity().limitedDatabases();
         int missing = ~sizes.counted() | doubtful;
         for (int database = 0; database < Key.DATABASES; database++) {
             if ((limited >>> database & 1) == 0) {

@@ -20,8 +20,8 @@ public final class SizeReports {
 
     private final Rows rows;
     private final CommandEnvironment environment;
-    private final NamespaceCapacity capacity;
     private final int partition;
+    private NamespaceCapacity capacity;
 
     /// The committed sizes, or null if they have to be read from the rows.
     private @Nullable DatabaseSizes committed;
@@ -37,7 +37,13 @@ public final class SizeReports {
         this.partition = environment.partition();
     }
 
+    /// Returns where the replica reports. That changes when a move of keys opens or drops the group.
     public NamespaceCapacity capacity() {
+        NamespaceCapacity current = environment.capacity();
+        if (!current.equals(capacity)) {
+            capacity.withdraw(partition);
+            capacity = current;
+        }
         return capacity;
     }
 
@@ -53,11 +59,11 @@ public final class SizeReports {
     ///
     /// @param isComplete whether the replica has all rows of its group
     public void onApplied(Map<Key, @Nullable Item> changes, boolean isComplete) {
-        int limited = capacity.limitedDatabases();
+        int limited = capacity().limitedDatabases();
         if (limited != 0) {
             changes.forEach((key, item) -> {
                 if (item != null && key.isInAnyOf(limited)) {
-                    capacity.touch(key);
+                    capacity().touch(key);
                 }
             });
         }
@@ -82,7 +88,7 @@ public final class SizeReports {
             Usage estimate = estimates.getOrDefault(database, Usage.NONE);
             // Database 0 is always reported, so that an empty replica counts as well.
             if ((sizes().counted() & bit) == 0 && (database == 0 || estimate.keys() > 0 || (reported & bit) != 0)) {
-                capacity.report(partition, database, estimate);
+                capacity().report(partition, database, estimate);
                 reported = estimate.keys() > 0 ? reported | bit : reported & ~bit;
             }
         }
@@ -92,7 +98,7 @@ public final class SizeReports {
         DatabaseSizes sizes = sizes();
         for (int rest = sizes.counted(); rest != 0; rest &= rest - 1) {
             int database = Integer.numberOfTrailingZeros(rest);
-            capacity.report(partition, database, sizes.usage(database));
+            capacity().report(partition, database, sizes.usage(database));
         }
         reported |= sizes.counted();
     }
@@ -101,15 +107,15 @@ public final class SizeReports {
     public void withdraw() {
         committed = null;
         reported = 0;
-        capacity.withdraw(partition);
+        capacity().withdraw(partition);
     }
 
     /// Returns the bit mask of the databases in which the namespace should evict.
     public int evictingDatabases() {
         int evicting = 0;
-        for (int rest = capacity.limitedDatabases(); rest != 0; rest &= rest - 1) {
+        for (int rest = capacity().limitedDatabases(); rest != 0; rest &= rest - 1) {
             int database = Integer.numberOfTrailingZeros(rest);
-            if (capacity.excessShare(database) > 0 && capacity.evictable(database) != Evictable.NONE) {
+            if (capacity().excessShare(database) > 0 && capacity().evictable(database) != Evictable.NONE) {
                 evicting |= 1 << database;
             }
         }
@@ -118,7 +124,7 @@ public final class SizeReports {
 
     /// Returns whether the group has work that only a leader can do: to evict, or to start or stop a count.
     public boolean needsLeader() {
-        int limited = capacity.limitedDatabases();
+        int limited = capacity().limitedDatabases();
         return environment.hasSizeLimits()
                 && (limited != sizes().counted() || limited != sizes().complete() || evictingDatabases() != 0);
     }
