@@ -1,5 +1,6 @@
 package io.murmur.consensus.commit;
 
+import io.murmur.consensus.group.caller.BlockedCalls;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
@@ -249,7 +250,11 @@ final class ClientTransaction {
 
     private void onWakeUp(Rounds.Vote vote) {
         timeline = new Timeline(dependencies.self(), dependencies.host());
-        if (vote.is(Replies.NULL_ARRAY) || !dependencies.host().isClientWaiting(call.id())) {
+        if (!dependencies.host().isClientWaiting(call.id())) {
+            answer(
+                    CommitMeter.Event.READ,
+                    BlockedCalls.interruptedReply(operation.commands().getFirst()));
+        } else if (vote.is(Replies.NULL_ARRAY)) {
             answer(CommitMeter.Event.READ, Replies.NULL_ARRAY);
         } else {
             begin();

@@ -84,11 +84,33 @@ public final class BlockedCalls {
     /// Builds the leader's reply to an attempt that found no data. The reply lists [#NOTHING_YET], the client's
     /// timeout, and the arguments of the command for the next attempt.
     public static Reply noDataReply(Blocked blocked) {
-        List<Reply> parts = new ArrayList<>(List.of(NOTHING_YET, Reply.number(blocked.timeoutMillis())));
-        for (int i = 0; i < blocked.retryCommand().size(); i++) {
-            parts.add(Reply.bulk(blocked.retryCommand().bytesAt(i)));
+        return noDataReply(blocked.timeoutMillis(), blocked.retryCommand());
+    }
+
+    private static Reply noDataReply(long timeoutMillis, Request retryCommand) {
+        List<Reply> parts = new ArrayList<>(List.of(NOTHING_YET, Reply.number(timeoutMillis)));
+        for (int i = 0; i < retryCommand.size(); i++) {
+            parts.add(Reply.bulk(retryCommand.bytesAt(i)));
         }
         return new Reply.Array(parts);
+    }
+
+    /// Returns the reply to a command that is no longer awaited. That of `XREAD` has its [#retryCommandIn], so that a
+    /// move of keys can start it again with the ids that `$` meant at first.
+    public static Reply interruptedReply(Request retryCommand) {
+        return retryCommand.is(0, "XREAD") ? noDataReply(0, retryCommand) : Replies.NULL_ARRAY;
+    }
+
+    /// Returns the command for the next attempt if a reply says that there is no data yet, and otherwise null.
+    public static @Nullable Request retryCommandIn(Reply reply) {
+        return reply instanceof Reply.Array(var parts)
+                        && !parts.isEmpty()
+                        && parts.getFirst().equals(NOTHING_YET)
+                ? Request.ofBytes(parts.stream()
+                        .skip(2)
+                        .map(part -> ((Reply.Bulk) part).bytes())
+                        .toArray(byte[][]::new))
+                : null;
     }
 
     public boolean isEmpty() {
@@ -113,18 +135,14 @@ public final class BlockedCalls {
     ///     case the leader has not registered the waiting client. The next attempt therefore starts immediately
     public void onReply(long id, Reply reply, Served served, boolean wasResent, CallerStep step) {
         BlockedCommand command = Objects.requireNonNull(commandsById.get(id));
-        if (!(reply instanceof Reply.Array(var parts))
-                || parts.isEmpty()
-                || !parts.getFirst().equals(NOTHING_YET)) {
+        Request retryCommand = retryCommandIn(reply);
+        if (retryCommand == null) {
             remove(id);
             step.answer(id, reply, served);
             return;
         }
-        // The elements are those that `noDataReply` writes: the marker, the timeout, and then the next attempt's
-        // arguments.
-        command.timeoutMillis = ((Reply.Int) parts.get(1)).value();
-        command.request = command.request.withOperation(new GroupOperation.Command(Request.ofBytes(
-                parts.stream().skip(2).map(part -> ((Reply.Bulk) part).bytes()).toArray(byte[][]::new))));
+        command.timeoutMillis = ((Reply.Int) ((Reply.Array) reply).elements().get(1)).value();
+        command.request = command.request.withOperation(new GroupOperation.Command(retryCommand));
         command.served = served;
         command.isWoken |= wasResent;
         // Spread the retries, so that clients that arrived together do not all retry at the same moment.
@@ -176,7 +194,12 @@ public final class BlockedCalls {
             }
         } else if (hasTimedOut || !step.isAwaited(id)) {
             remove(id);
-            step.answer(id, Replies.NULL_ARRAY, served);
+            step.answer(
+                    id,
+                    hasTimedOut
+                            ? Replies.NULL_ARRAY
+                            : interruptedReply(command.request.commands().getFirst()),
+                    served);
         } else if (command.isWoken || step.now().hasReached(command.nextRetryNanos)) {
             command.isWoken = false;
             command.served = null;

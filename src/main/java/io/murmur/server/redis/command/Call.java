@@ -56,6 +56,9 @@ public interface Call {
     /// speak RESP.
     void closeWithoutReply();
 
+    /// Sets the form in which a blocked command starts again, if a move of keys has interrupted it.
+    default void restartAs(Request retryCommand) {}
+
     /// Sends all further commands of the connection to the hidden copy of a move.
     ///
     /// @throws CommandError if this call is a part of another command

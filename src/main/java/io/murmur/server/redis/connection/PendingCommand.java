@@ -67,7 +67,7 @@ final class PendingCommand implements Call {
     private static final Set<String> COPY_COMMANDS = Set.of("COPY", "RENAME", "MOVE", "RESTORE", "RESTORE-ASKING");
 
     private final Connection connection;
-    private final Request request;
+    private Request request;
     private final long arrivedNanos;
     /// The monotonic time at which the current timeout began. [#renewTimeout] moves it forward.
     private long timeoutStartNanos;
@@ -402,6 +402,11 @@ final class PendingCommand implements Call {
     public void answerByPushes() {
         hasNoReply = true;
         answer(Replies.OK);
+    }
+
+    @Override
+    public void restartAs(Request retryCommand) {
+        request = retryCommand;
     }
 
     @Override

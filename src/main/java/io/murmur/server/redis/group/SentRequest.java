@@ -1,5 +1,6 @@
 package io.murmur.server.redis.group;
 
+import io.murmur.consensus.group.caller.BlockedCalls;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.leaderless.operation.message.Failure;
@@ -8,7 +9,9 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
 import io.murmur.machine.trace.TimeKind;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.shard.ClientCommands;
@@ -98,7 +101,11 @@ final class SentRequest implements ClientCommands.Receiver {
                         latencyNanos,
                         replies.size());
         metering.meter().recordLatency(isRead, path, replies.size());
-        call.resume(new Delivery(position, replies, path));
+        Request retryCommand = mayBlock ? BlockedCalls.retryCommandIn(replies.getFirst()) : null;
+        if (retryCommand != null) {
+            call.resume(() -> call.restartAs(retryCommand));
+        }
+        call.resume(new Delivery(position, retryCommand == null ? replies : List.of(Replies.NULL_ARRAY), path));
     }
 
     @Override
