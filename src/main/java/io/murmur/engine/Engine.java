@@ -82,6 +82,7 @@ public final class Engine {
         commands.put(OnceCommand.NAME, new OnceCommand(commands));
         sequencedReplies.addTo(commands, this);
         commands.put(StoredReply.RESTORE, StoredReply::restore);
+        commands.put(HiddenRows.COMMAND, HiddenRows::read);
         extension.addTo(commands, this);
     }
 

@@ -70,16 +70,16 @@ public record StoredReply(Key row, long expiresAt, Value content) {
         for (StoredReply reply : decode(call.request().bytesAt(2))) {
             Item existing = workspace.find(reply.row);
             if (reply.expiresAt > workspace.wallMillis()
-                    && (existing == null || reply.supersedes(of(reply.row, existing)))) {
+                    && (existing == null
+                            || reply.number() > of(reply.row, existing).number())) {
                 workspace.write(reply.row, Item.text(reply.content.bytes()).withExpiry(reply.expiresAt));
             }
         }
         return Replies.OK;
     }
 
-    /// An id without a sequence number has only one reply. The row of any other id begins with the number.
-    private boolean supersedes(StoredReply other) {
-        return !HiddenKeys.isStoredReply(row)
-                && new BytesReader(content.bytes()).varint() > new BytesReader(other.content.bytes()).varint();
+    /// Returns the sequence number of the operation, or 0 if it has none.
+    public long number() {
+        return HiddenKeys.isStoredReply(row) ? 0 : new BytesReader(content.bytes()).varint();
     }
 }

@@ -435,6 +435,12 @@ public enum Safeguard {
     /// A move of keys switches only in the pause in which its last changes were copied.
     SWITCH_IN_OWN_PAUSE,
 
+    /// A node starts no command on a moving namespace during the pause.
+    MOVE_HOLDS_COMMANDS,
+
+    /// A node that has no room for the name of a changed key makes the move begin again.
+    MOVE_REPORTS_LOST_NAMES,
+
     /// A restore raises the token counter on all replicas of a Paxos group. Protects: no proposer issues a lower
     /// token later.
     RAISE_AT_ALL_REPLICAS,

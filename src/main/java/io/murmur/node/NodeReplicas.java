@@ -124,9 +124,10 @@ final class NodeReplicas {
                 List.of(leaderless, new ConsensusModel(consensus, settings, data, consensusDependencies, known)));
         this.unmeasuredOperations = new OperationRouter(dataPath.coordinators(), consensus::plan, consensus.commands());
         this.moves = new MoveServices(
-                new CommandGate(known, context.users().users().commands(), System::nanoTime),
+                new CommandGate(known, context.users().users().commands(), System::nanoTime, Safeguards.ALL),
                 changedKeys,
-                dataPath.coordinators());
+                dataPath.coordinators(),
+                consensus::hasApplied);
         this.weakWrites = new WeakWrites(unmeasuredOperations, known);
         this.operations =
                 new MeasuredOperations(weakWrites, metrics.operations(), metrics.latencies(), System::nanoTime);

@@ -165,7 +165,10 @@ public record ConsensusContext(
                 if (isHidden()) {
                     return;
                 }
-                changedKeys.accept(key);
+                // The name of a fence or a reply does not tell its namespace, so it needs its group.
+                boolean needsGroup = key.isInAnyOf(HiddenKeys.FENCE_DATABASES | HiddenKeys.REPLY_DATABASES)
+                        && plan.get().settings().isMoving(plan.get().namespaceOf(group));
+                changedKeys.accept(needsGroup ? HiddenKeys.foreign(group.number(), key) : key);
                 FeedSettings feed = key.equals(HiddenKeys.FEED) ? feed() : null;
                 tracking.changed(feed == null ? key : Key.of(feed.stream()), writer);
             }

@@ -537,6 +537,11 @@ public final class ConsensusGroups implements AutoCloseable {
                 .thenApply(List::getFirst);
     }
 
+    /// See [Shard#hasApplied].
+    public CompletableFuture<Boolean> hasApplied(GroupId group, long index) {
+        return CompletableFuture.supplyAsync(() -> queryShard(open -> open.hasApplied(group, index), true), loop);
+    }
+
     private <R> CompletionStage<List<R>> runAudit(BiConsumer<Audits, CompletableFuture<List<R>>> action) {
         CompletableFuture<List<R>> done = new CompletableFuture<>();
         loop.execute(() -> {

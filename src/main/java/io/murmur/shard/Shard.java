@@ -8,6 +8,7 @@ import io.murmur.consensus.commit.Resolution;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.local.LocalReplica;
 import io.murmur.consensus.group.local.ReadMode;
 import io.murmur.consensus.group.local.ReadOutcome;
 import io.murmur.consensus.group.message.CrossGroup;
@@ -259,6 +260,12 @@ public final class Shard implements AutoCloseable {
             return false;
         }
         return true;
+    }
+
+    /// Returns whether no stale read of this node can see a group as it was before a log index.
+    public boolean hasApplied(GroupId group, long index) {
+        LocalReplica replica = groups.localReads.replicaOf(group);
+        return replica == null || replica.appliedIndex() >= index;
     }
 
     /// Returns the number of local and stale reads that have had this outcome. May be called from any thread.

@@ -164,7 +164,7 @@ final class KeyMoveIT {
 
     private Process startMover() throws IOException {
         // A write that a kill interrupts can leave a sibling. The replies are those to the previous mover.
-        List<String> arguments = planArguments("commit --move-keys --drop siblings,replies --timeout 120s");
+        List<String> arguments = planArguments("commit --move-keys --drop siblings --timeout 120s");
         ProcessBuilder builder =
                 new ProcessBuilder(Stream.concat(Stream.of(Tools.MURMUR.toString()), arguments.stream())
                         .toList());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.client.MurmurClient;
+import io.murmur.leaderless.value.OperationId;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.redis.fixture.RawClient;
@@ -150,13 +151,28 @@ final class KeyMovePathTest {
         nodes.plan(1, "namespace m protocol=raft").assertIs(0, "--move-keys");
         nodes.plan(1, "commit").assertIs(1, "murmur plan commit --move-keys");
         nodes.plan(1, "abort").assertIs(0, "Nothing is planned");
+        String digest = nodes.ask(1, "SCRIPT", "LOAD", "return 42").replace("\"", "");
+        String[] retry = {
+            "KV.SET",
+            "m:retried",
+            "first",
+            "ID",
+            new OperationId(7, OperationId.firstSequenceAt(System.currentTimeMillis())).toString()
+        };
+        write(retry);
+        write("SET", "m:retried", "second");
         List<Future<Long>> clients = List.of(startClient(2), startClient(3), startJavaClient());
 
         for (String settings :
                 List.of("protocol=raft", "together=off commit=three-phase", "protocol=paxos", "protocol=active")) {
-            OperatedNodes.Ended ended = move(settings, "--drop replies");
+            OperatedNodes.Ended ended = move(settings, "");
             ended.assertIs(0, DONE);
             assertEveryType(2);
+            assertTrue(nodes.ask(2, retry).startsWith("-SUPERSEDED"), settings);
+            assertEquals("\"second\"", nodes.ask(2, "GET", "m:retried"));
+            if (!settings.equals("protocol=active")) {
+                assertEquals("42", nodes.ask(3, "EVALSHA", digest, "1", "m:any"));
+            }
         }
 
         isStopped.set(true);
@@ -178,16 +194,18 @@ final class KeyMovePathTest {
         String digest = nodes.ask(1, "SCRIPT", "LOAD", "return 42").replace("\"", "");
 
         move("protocol=active", "").assertIs(1, "a stream, which the active namespace");
-        nodes.plan(1, "check --drop fences").assertIs(1, "some keys do not fit");
-        move("together=off", "").assertIs(1, "add --drop fences");
+        nodes.plan(1, "check --drop fences").assertIs(1, "will be refused: KV.LOCK, XADD");
+        nodes.plan(1, "namespace m together=off").assertIs(0, "--move-keys");
         Future<String> popped = threads.submit(() -> nodes.ask(2, "BLPOP", "m:queue", "0"));
         await("the client is blocked", () -> nodes.ask(2, "CLIENT", "LIST").contains("flags=b"));
+        Future<String> read = threads.submit(() -> nodes.ask(3, "XREAD", "BLOCK", "0", "STREAMS", "m:stream", "$"));
+        await("the reader is blocked", () -> nodes.ask(3, "CLIENT", "LIST").contains("flags=b"));
         IntStream.range(0, 20).forEach(number -> write("SET", "m:listed" + number, "value"));
         Set<String> listed = new TreeSet<>();
         String cursor = scan("0", listed);
         try (RawClient watcher = nodes.connect(3)) {
             assertEquals("OK", watcher.ask("WATCH", "m:fenced"));
-            OperatedNodes.Ended ended = nodes.plan(1, "commit --move-keys --drop fences");
+            OperatedNodes.Ended ended = nodes.plan(1, "commit --move-keys");
             ended.assertIs(0, DONE);
 
             assertEquals("OK", nodes.ask(1, "SET", "m:fenced", "changed"));
@@ -204,8 +222,71 @@ final class KeyMovePathTest {
         assertEquals("1", nodes.ask(1, "RPUSH", "m:queue", "job"));
         assertEquals("[\"m:queue\", \"job\"]", popped.get());
         assertEquals("1", nodes.ask(3, "XLEN", "m:stream"));
+        write("XADD", "m:stream", "2-1", "field", "next");
+        assertEquals("[[\"m:stream\", [[\"2-1\", [\"field\", \"next\"]]]]]", read.get());
+        assertTrue(nodes.ask(2, "KV.FENCE", "" + (token - 1), "SET", "m:fenced", "late")
+                .startsWith("-FENCED"));
         assertEquals("42", nodes.ask(3, "EVALSHA", digest, "1", "m:any"));
         assertTrue(Long.parseLong(nodes.ask(1, "KV.LOCK", "m:lock", "next", "1")) > token);
+        assertIsCounted();
+    }
+
+    /// The hidden copy counts for no size limit, but its keys must count after the switch.
+    private void assertIsCounted() {
+        await("the keys are counted", () -> {
+            long keys = nodes.ask(1, "KEYS", "m:*").split(",", -1).length;
+            return Pattern.compile("namespace_m:bytes=[1-9]\\d*,keys=" + keys + ",")
+                    .matcher(nodes.ask(1, "INFO", "sizes"))
+                    .find();
+        });
+    }
+
+    /// Uses a new id and a new fence for each write, so that some of them begin at every stage of a move.
+    private Future<Integer> startFencedWrites(String prefix) {
+        return threads.submit(() -> {
+            int count = 0;
+            try (RawClient client = nodes.connect(2)) {
+                while (!isStopped.get()) {
+                    String key = prefix + count++;
+                    assertEquals("1", client.ask("KV.ONCE", key, "SEQ", "1", "KV.FENCE", "9", "INCR", key));
+                }
+            }
+            return count;
+        });
+    }
+
+    @Test
+    void keepsFencesAndNeverRepeatsAnOperationBetweenGroups() throws Exception {
+        move("protocol=raft", "").assertIs(0, DONE);
+        try (RawClient client = nodes.connect(1)) {
+            assertEquals("1", client.ask("KV.ONCE", "single", "INCR", "m:count"));
+            assertEquals("[2]", askInTransaction(client));
+            for (String protocol : List.of("paxos", "raft")) {
+                isStopped.set(false);
+                Future<Integer> writes = startFencedWrites("m:" + protocol);
+                OperatedNodes.Ended ended = move("protocol=" + protocol, "");
+                isStopped.set(true);
+                ended.assertIs(0, DONE);
+                for (int number = writes.get() - 1; number >= 0; number--) {
+                    String key = "m:" + protocol + number;
+                    // A write from after the switch has its reply.
+                    String reply = client.ask("KV.ONCE", key, "SEQ", "1", "KV.FENCE", "9", "INCR", key);
+                    assertTrue(reply.equals("1") || reply.startsWith("-SUPERSEDED"), key + " " + reply);
+                    assertTrue(client.ask("KV.FENCE", "8", "INCR", key).startsWith("-FENCED"), key);
+                }
+                assertTrue(client.ask("KV.ONCE", "single", "INCR", "m:count").startsWith("-SUPERSEDED"));
+            }
+            assertTrue(askInTransaction(client).contains("SUPERSEDED"));
+            assertEquals("3", client.ask("KV.ONCE", "transaction", "SEQ", "6", "INCR", "m:count"));
+            assertEquals("3", client.ask("KV.ONCE", "transaction", "SEQ", "6", "INCR", "m:count"));
+        }
+        move("protocol=active", "").assertIs(1, "add --drop fences");
+    }
+
+    private static String askInTransaction(RawClient client) throws IOException {
+        assertEquals("OK", client.ask("MULTI"));
+        assertEquals("QUEUED", client.ask("INCR", "m:count"));
+        return client.ask("KV.ONCE", "transaction", "SEQ", "5", "EXEC");
     }
 
     /// Lists one page on a new connection, and returns the next cursor.

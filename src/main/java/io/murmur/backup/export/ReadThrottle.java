@@ -27,6 +27,7 @@ public final class ReadThrottle {
     private long nextReadAllowedNanos = System.nanoTime();
     private long keysRead;
     private long bytesRead;
+    private double fractionDone;
 
     /// @param mebibytesPerSecond the rate limit; 0 for no limit
     public ReadThrottle(double mebibytesPerSecond, ProgressLine progress) {
@@ -53,7 +54,7 @@ public final class ReadThrottle {
     void beforePage(String namespace, int part, int partCount, long hash) throws InterruptedException {
         // Keys are read in hash order. Scaling the unsigned hash to the range 0 to 1 gives the progress within the
         // part.
-        double fractionDone = (part + (hash >>> 1) * 0x1p-63) / partCount;
+        fractionDone = (part + (hash >>> 1) * 0x1p-63) / partCount;
         progress.show(() -> String.format(
                 Locale.ROOT,
                 "Reading namespace %s: %.0f %%. So far %,d keys, %.1f MiB",
@@ -68,5 +69,10 @@ public final class ReadThrottle {
             // Reading is behind schedule. Limit the credit for catching up to BURST_NANOS.
             nextReadAllowedNanos -= waitNanos + BURST_NANOS;
         }
+    }
+
+    /// Returns the share of the namespace that precedes the page that is being read.
+    public double fractionDone() {
+        return fractionDone;
     }
 }

@@ -179,6 +179,11 @@ public final class TargetCluster {
                         .toList());
     }
 
+    /// Returns the plain ports of the nodes.
+    public List<Address> addresses() {
+        return addresses;
+    }
+
     /// Returns a new session, which connects on first use.
     public TargetSession session() {
         return new TargetSession(addresses, login, retryTimeout, hasStaleReads, time, moveRun);

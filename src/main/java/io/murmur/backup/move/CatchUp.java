@@ -6,12 +6,16 @@ import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
+import io.murmur.transport.redis.Resp;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The second half of a run. It copies the changed keys in rounds until a round is short. It then pauses the clients,
 /// copies the last changes, and switches. If the pause ends first, the rounds continue.
@@ -19,6 +23,7 @@ record CatchUp(
         MovePlan plan,
         long run,
         Members members,
+        AllNodes nodes,
         ClusterReader reader,
         Layout.Namespace source,
         HiddenCopy copy,
@@ -31,7 +36,9 @@ record CatchUp(
 
     void execute() throws IOException, CommandFailed, InterruptedException {
         for (int pauses = 0; pauses < PAUSES_MAX; pauses++) {
+            copyScripts();
             long roundMillis = copyRounds();
+            copyScripts();
             members.allowPause((PAUSE_MILLIS_FIRST + 2 * roundMillis) << pauses);
             if (switchInPause()) {
                 return;
@@ -40,6 +47,16 @@ record CatchUp(
             progress.printLine("The pause has ended before the switch. Clients are served again until the next one.");
         }
         throw new CommandFailed(ExitCode.FAILURE, "no pause was long enough for the switch; check murmur status");
+    }
+
+    /// Loads the scripts that the copy does not have yet.
+    private void copyScripts() throws CommandFailed, InterruptedException {
+        copy.loadScripts(reader.scripts());
+        for (Reply scripts : nodes.ask("SCRIPTS", run)) {
+            copy.loadScripts(Resp.elements(scripts).stream()
+                    .map(script -> new String(((Reply.Bulk) script).bytes(), StandardCharsets.ISO_8859_1))
+                    .toList());
+        }
     }
 
     /// Copies changed keys until the pause should begin, and returns the time of the last round.
@@ -77,20 +94,30 @@ record CatchUp(
     /// its keys. So the rounds go on until a later one finds no key that exists. They cannot wait for an empty
     /// round, because keys go on expiring.
     private boolean copyLastChanges(long pause) throws IOException, CommandFailed, InterruptedException {
-        for (int round = 0; members.drain(pause, reader.session()); round++) {
+        for (int round = 0; drain(pause); round++) {
             List<Key> keys = members.takeChanged();
             boolean anyExists = copy(keys);
             if (keys.isEmpty() || (round > 0 && !anyExists)) {
+                nodes.ask("APPLIED", run);
                 return true;
             }
         }
         return false;
     }
 
+    /// Waits until no client's command can use the source, and until all its changes are noted. Returns false if the
+    /// pause has ended first.
+    private boolean drain(long pause) throws CommandFailed, InterruptedException {
+        if (!nodes.ask("DRAIN", run, pause).stream().allMatch(reply -> Resp.number(reply, 0) == 1)) {
+            return false;
+        }
+        reader.session().sendOrThrow(0, "KV.MOVE", "SETTLE", run);
+        return true;
+    }
+
     private boolean switchInPause() throws IOException, CommandFailed, InterruptedException {
         long startNanos = System.nanoTime();
-        PlanDocument.Move paused =
-                plan.order(List.of("pause", Long.toString(run))).move();
+        PlanDocument.Move paused = pause();
         if (paused == null || !paused.isIn(KeyMove.Phase.PAUSED) || !copyLastChanges(paused.sinceEpoch())) {
             return false;
         }
@@ -107,6 +134,16 @@ record CatchUp(
         }
         progress.printLine("Switched after a pause of " + millisSince(startNanos) + " ms.");
         return true;
+    }
+
+    private PlanDocument.@Nullable Move pause() throws CommandFailed, InterruptedException {
+        try {
+            return plan.order(List.of("pause", Long.toString(run))).move();
+        } catch (CommandFailed failed) {
+            // If the node has died meanwhile, the run begins again instead of being cancelled.
+            members.allowPause(0);
+            throw failed;
+        }
     }
 
     private boolean hasSwitched() throws CommandFailed, InterruptedException {

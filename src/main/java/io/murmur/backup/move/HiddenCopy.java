@@ -9,12 +9,15 @@ import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,10 +37,19 @@ final class HiddenCopy implements KeySink, AutoCloseable {
     private final KeyCheck check;
     private final Members members;
     private final NamedKeyReader source;
+    private final HiddenRowCopy rows;
     private final Consumer<String> out;
+    private final Set<String> loadedScripts = new HashSet<>();
 
     /// @param cluster the cluster with the hidden copy in place of the namespace
-    HiddenCopy(TargetCluster cluster, KeyCheck check, Members members, NamedKeyReader source, Consumer<String> out) {
+    HiddenCopy(
+            TargetCluster cluster,
+            KeyCheck check,
+            Members members,
+            NamedKeyReader source,
+            HiddenRowCopy rows,
+            Consumer<String> out) {
+        this.rows = rows;
         this.source = source;
         this.cluster = cluster;
         this.session = cluster.session();
@@ -64,7 +76,12 @@ final class HiddenCopy implements KeySink, AutoCloseable {
 
     /// Waits until all added keys are written.
     void finish() throws CommandFailed, InterruptedException {
-        LoadResult result = loader.finish();
+        requireLoaded(loader.finish());
+        rows.finish();
+        check.requireWhole(out);
+    }
+
+    static void requireLoaded(LoadResult result) throws CommandFailed {
         if (result.refused() > 0) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
@@ -76,15 +93,11 @@ final class HiddenCopy implements KeySink, AutoCloseable {
     /// Makes these keys equal to those of the source.
     ///
     /// @return whether any of the keys exists
-    boolean copyAgain(List<Key> keys) throws IOException, CommandFailed, InterruptedException {
-        if (members.hasUsedFences()) {
-            check.onNewFences();
-        }
-        if (members.hasUsedOnce()) {
-            check.onStoredReply();
-        }
+    boolean copyAgain(List<Key> names) throws IOException, CommandFailed, InterruptedException {
+        boolean anyExists = rows.copyAgain(names);
         check.requireWhole(out);
-        boolean anyExists = false;
+        List<Key> keys =
+                names.stream().filter(name -> !HiddenKeys.isHidden(name)).toList();
         for (int from = 0; from < keys.size(); from += BATCH_KEYS) {
             List<Key> batch = keys.subList(from, Math.min(keys.size(), from + BATCH_KEYS));
             Set<Key> absent = new LinkedHashSet<>(batch);
@@ -97,24 +110,27 @@ final class HiddenCopy implements KeySink, AutoCloseable {
             // The loader skips a key that has expired, which would leave its earlier value in the copy.
             lastExpiries.values().removeIf(end -> end <= cluster.nowMillis());
             absent.removeAll(lastExpiries.keySet());
-            delete(absent);
+            sendToEach(session, "DEL", absent);
             anyExists |= !lastExpiries.isEmpty();
         }
         return anyExists;
     }
 
-    private void delete(Set<Key> keys) throws CommandFailed, InterruptedException {
+    static void sendToEach(TargetSession session, String command, Collection<Key> keys)
+            throws CommandFailed, InterruptedException {
         for (TargetSession.Result result : session.sendAll(
-                keys.stream().map(key -> TargetCommand.forKey(key, "DEL")).toList())) {
+                keys.stream().map(key -> TargetCommand.forKey(key, command)).toList())) {
             if (result.reply() instanceof Reply.Failure failure) {
-                throw new CommandFailed(ExitCode.FAILURE, "the cluster has refused DEL: " + failure.text());
+                throw new CommandFailed(ExitCode.FAILURE, "the cluster has refused " + command + ": " + failure.text());
             }
         }
     }
 
     void loadScripts(List<String> scripts) throws CommandFailed, InterruptedException {
         for (String script : scripts) {
-            session.sendOrThrow(0, "SCRIPT", "LOAD", script.getBytes(StandardCharsets.ISO_8859_1));
+            if (loadedScripts.add(script)) {
+                session.sendOrThrow(0, "SCRIPT", "LOAD", script.getBytes(StandardCharsets.ISO_8859_1));
+            }
         }
     }
 

@@ -6,7 +6,6 @@ import io.murmur.backup.fit.Fit;
 import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.encoding.rdb.DumpedKey;
-import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;
 import io.murmur.server.http.status.Texts;
 import io.murmur.tool.CommandFailed;
@@ -28,7 +27,6 @@ final class KeyCheck {
     private final Findings unfit = new Findings();
     private final Findings dropped = new Findings();
     private final Set<Loss> missingFlags = EnumSet.noneOf(Loss.class);
-    private boolean hasReplies;
     private long keys;
     private long bytes;
 
@@ -56,30 +54,23 @@ final class KeyCheck {
         }
     }
 
-    void checkFence(DumpedKey entry) {
-        Key key = HiddenKeys.isHidden(entry.key()) ? HiddenKeys.keyOfFence(entry.key()) : entry.key();
-        drop(Loss.FENCES, FENCE, key.toString());
+    void checkFence(Key key) {
+        if (target.isLeaderless()) {
+            drop(Loss.FENCES, FENCE, key.toString());
+        }
     }
 
-    /// Records that clients have used fences since the keys were read.
-    void onNewFences() {
-        drop(Loss.FENCES, FENCE, "");
+    long keys() {
+        return keys;
+    }
+
+    long bytes() {
+        return bytes;
     }
 
     /// Returns the number and the size of the keys that were checked.
     String describeKeys() {
         return KeyNames.count(keys) + " (" + Texts.bytes(bytes) + ")";
-    }
-
-    /// A leaderless target needs no replies, because it refuses `KV.ONCE`.
-    void onStoredReply() {
-        if (!target.isLeaderless() && !hasReplies) {
-            hasReplies = true;
-            drop(
-                    Loss.REPLIES,
-                    "the replies of KV.ONCE, without which a retry from before the switch is executed again",
-                    "");
-        }
     }
 
     private void drop(Loss loss, String description, String name) {

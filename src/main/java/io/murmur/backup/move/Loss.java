@@ -6,10 +6,9 @@ import java.util.Locale;
 
 public enum Loss {
     SIBLINGS,
-    FENCES,
 
-    /// The replies of `KV.ONCE`.
-    REPLIES,
+    /// Only a leaderless protocol cannot keep them.
+    FENCES,
     FEED;
 
     public String word() {

@@ -56,8 +56,6 @@ final class Members implements AutoCloseable {
     private long nameBytes;
     private volatile long pauseEndNanos = System.nanoTime();
     private volatile boolean mayHaveIssuedTokens;
-    private volatile boolean hasUsedFences;
-    private volatile boolean hasUsedOnce;
     private volatile @Nullable Exception failure;
 
     Members(TargetCluster cluster, long run) {
@@ -139,12 +137,6 @@ final class Members implements AutoCloseable {
         if (Resp.number(fields.get(2), 0) == 1) {
             mayHaveIssuedTokens = true;
         }
-        if (Resp.number(fields.get(3), 0) == 1) {
-            hasUsedFences = true;
-        }
-        if (Resp.number(fields.get(4), 0) == 1) {
-            hasUsedOnce = true;
-        }
         return Resp.number(fields.get(1), 0) == 1;
     }
 
@@ -174,34 +166,8 @@ final class Members implements AutoCloseable {
         collect();
     }
 
-    /// Waits until no client's command can use the source, and until all its changes are noted. Returns false if the
-    /// pause has ended first.
-    boolean drain(long pause, TargetSession session) throws CommandFailed, InterruptedException {
-        // These requests can take long, so they must not keep the poller from its connections.
-        List<TargetSession> sessions = cluster.sessionPerNode();
-        try {
-            for (TargetSession node : sessions) {
-                if (Resp.number(node.sendOrThrow(0, "KV.MOVE", "DRAIN", run, pause), 0) != 1) {
-                    return false;
-                }
-            }
-        } finally {
-            sessions.forEach(TargetSession::close);
-        }
-        session.sendOrThrow(0, "KV.MOVE", "SETTLE", run);
-        return true;
-    }
-
     boolean mayHaveIssuedTokens() {
         return mayHaveIssuedTokens;
-    }
-
-    boolean hasUsedOnce() {
-        return hasUsedOnce;
-    }
-
-    boolean hasUsedFences() {
-        return hasUsedFences;
     }
 
     @Override

@@ -1,17 +1,16 @@
 package io.murmur.backup.move;
 
 import io.murmur.backup.export.ClusterReader;
-import io.murmur.backup.export.KeySink;
 import io.murmur.backup.export.Layout;
 import io.murmur.backup.export.NamedKeyReader;
 import io.murmur.backup.export.ReadThrottle;
-import io.murmur.backup.fit.Fit;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.server.http.status.PlanDocument;
+import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
@@ -20,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /// Moves the keys of a namespace to another protocol while clients keep working.
 ///
@@ -37,62 +35,30 @@ public final class Mover {
     /// How long a move checks keys before it begins. That covers a small namespace, and does not slow a large one.
     private static final Duration QUICK_CHECK = Duration.ofSeconds(2);
 
-    /// Ends a check whose time is over.
-    private static final class OutOfTime extends RuntimeException {
-        private static final long serialVersionUID = 1;
-    }
-
     private final MovePlan plan;
     private final TargetNamespace target;
-    private final Set<Loss> allowed;
+    private final Preflight preflight;
     private final Duration timeout;
     private final ProgressLine progress;
 
     /// @param timeout how long the move waits for a member
     public Mover(MovePlan plan, PlanDocument.Move wanted, Set<Loss> allowed, Duration timeout, ProgressLine progress) {
         this.plan = plan;
-        this.target = targetOf(wanted);
-        this.allowed = allowed;
+        this.target = Preflight.targetOf(wanted);
+        this.preflight = new Preflight(plan, wanted, allowed, progress);
         this.timeout = timeout;
         this.progress = progress;
     }
 
-    private static TargetNamespace targetOf(PlanDocument.Move move) {
-        return new TargetNamespace(move.namespace(), move.protocol(), move.together(), move.lastWriter(), List.of());
-    }
-
-    /// Reads all keys, and prints those that would not arrive whole. Changes nothing.
+    /// Reads all keys, and prints what a move would do. Changes nothing.
     public void check() throws IOException, CommandFailed, InterruptedException {
-        check(() -> false);
-    }
-
-    private void check(BooleanSupplier isOutOfTime) throws IOException, CommandFailed, InterruptedException {
-        TargetCluster cluster = plan.discover();
-        try (ClusterReader reader = new ClusterReader(cluster, new ReadThrottle(0, progress));
-                TargetSession session = cluster.session()) {
-            KeyCheck check = newCheck(cluster, reader, session);
-            String rest = "";
-            try {
-                read(reader, check, key -> {
-                    if (isOutOfTime.getAsBoolean()) {
-                        throw new OutOfTime();
-                    }
-                    check.check(key);
-                });
-            } catch (OutOfTime _) {
-                rest = " The other keys are checked while they are copied; murmur plan check reads all beforehand.";
-            }
-            check.requireWhole(progress::printLine);
-            check.printDropped(progress::printLine);
-            progress.printLine("Checked " + check.describeKeys() + " of the namespace " + target.name()
-                    + " for protocol = " + target.protocol() + "." + rest);
-        }
+        preflight.run(() -> false);
     }
 
     /// Returns after the switch. The nodes then delete the source by themselves.
     public void move() throws IOException, CommandFailed, InterruptedException {
         long checkEndNanos = System.nanoTime() + QUICK_CHECK.toNanos();
-        check(() -> System.nanoTime() - checkEndNanos > 0);
+        preflight.run(() -> System.nanoTime() - checkEndNanos > 0);
         for (int runs = 1; true; runs++) {
             long run = begin();
             try {
@@ -111,42 +77,49 @@ public final class Mover {
 
     private void execute(long run, int memberCount) throws IOException, CommandFailed, InterruptedException {
         TargetCluster cluster = plan.discover();
-        ReadThrottle throttle = new ReadThrottle(0, progress);
-        try (Members members = new Members(cluster, run);
-                ClusterReader reader = new ClusterReader(cluster, throttle);
-                TargetSession session = cluster.session()) {
+        try (Members members = new Members(cluster, run)) {
             members.begin(memberCount);
-            Layout.Namespace source = sourceOf(reader);
-            KeyCheck check = newCheck(cluster, reader, session);
-            var changedKeys = new NamedKeyReader(reader, source, throttle, run);
-            try (var copy = new HiddenCopy(
-                    cluster.withHiddenCopy(target, run), check, members, changedKeys, progress::printLine)) {
-                read(reader, check, copy);
-                copy.finish();
-                progress.printLine("Copied " + check.describeKeys() + ".");
-                if (!source.groups().isEmpty()) {
-                    copy.loadScripts(reader.scripts());
-                }
-                new CatchUp(plan, run, members, reader, source, copy, progress).execute();
+            copy(cluster, run, members);
+        } catch (CommandFailed failed) {
+            if (hasOtherPorts(cluster, memberCount)) {
+                throw new Members.NamesLost("a node has restarted on another port");
             }
+            throw failed;
         }
     }
 
-    private void read(ClusterReader reader, KeyCheck check, KeySink keys)
+    private boolean hasOtherPorts(TargetCluster before, int memberCount) throws InterruptedException {
+        try {
+            Set<Address> addresses = Set.copyOf(plan.discover().addresses());
+            return addresses.size() == memberCount && !addresses.equals(Set.copyOf(before.addresses()));
+        } catch (CommandFailed _) {
+            return false;
+        }
+    }
+
+    private void copy(TargetCluster cluster, long run, Members members)
             throws IOException, CommandFailed, InterruptedException {
-        reader.readNamespace(sourceOf(reader), keys, check::checkFence, _ -> check.onStoredReply());
-    }
-
-    private KeyCheck newCheck(TargetCluster cluster, ClusterReader reader, TargetSession session) {
-        return new KeyCheck(
-                new Fit(cluster.withHiddenCopy(target, 0), session, true), target, sourceOf(reader), allowed);
-    }
-
-    private Layout.Namespace sourceOf(ClusterReader reader) {
-        return reader.layout().namespaces().stream()
-                .filter(namespace -> namespace.name().equals(target.name()))
-                .findFirst()
-                .orElseThrow();
+        ReadThrottle throttle = new ReadThrottle(0, progress);
+        try (ClusterReader reader = new ClusterReader(cluster, throttle);
+                TargetSession session = cluster.session();
+                AllNodes nodes = new AllNodes(cluster)) {
+            Layout.Namespace source = preflight.sourceIn(reader);
+            KeyCheck check = preflight.newCheck(cluster, source, session);
+            var changedKeys = new NamedKeyReader(reader, source, throttle, run);
+            try (var rows = new HiddenRowCopy(cluster, target, run, source, check);
+                    var copy = new HiddenCopy(
+                            cluster.withHiddenCopy(target, run),
+                            check,
+                            members,
+                            changedKeys,
+                            rows,
+                            progress::printLine)) {
+                reader.readNamespace(source, copy, rows::addFence, rows::addReplies);
+                copy.finish();
+                progress.printLine("Copied " + check.describeKeys() + ".");
+                new CatchUp(plan, run, members, nodes, reader, source, copy, progress).execute();
+            }
+        }
     }
 
     /// Begins a run. A member that has just restarted gets time to become ready.
@@ -155,7 +128,7 @@ public final class Mover {
         while (true) {
             PlanDocument current = plan.current();
             PlanDocument.Move move = current.move();
-            if (move == null || !targetOf(move).equals(target)) {
+            if (move == null || !Preflight.targetOf(move).equals(target)) {
                 throw new CommandFailed(ExitCode.FAILURE, "the plan has changed meanwhile; murmur plan shows it");
             }
             try {

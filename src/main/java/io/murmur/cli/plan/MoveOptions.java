@@ -1,15 +1,14 @@
 package io.murmur.cli.plan;
 
 import io.murmur.backup.load.ProgressLine;
-import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.move.Loss;
-import io.murmur.backup.move.MovePlan;
 import io.murmur.backup.move.Mover;
+import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.server.http.status.PlanDocument;
-import io.murmur.server.http.status.StatusJson;
+import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.NodeClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -32,7 +31,7 @@ final class MoveOptions {
             names = "--drop",
             paramLabel = "WHAT",
             split = ",",
-            description = "Allow a move to lose siblings, fences, replies or feed.")
+            description = "Allow a move to lose siblings, fences or feed.")
     private List<String> dropped = List.of();
 
     /// Returns what is wrong with the options, or null if they are valid.
@@ -43,7 +42,7 @@ final class MoveOptions {
         }
         return allowed().size() == Set.copyOf(dropped).size()
                 ? null
-                : "--drop takes siblings, fences, replies or feed, separated by commas.";
+                : "--drop takes siblings, fences or feed, separated by commas.";
     }
 
     private Set<Loss> allowed() {
@@ -58,14 +57,19 @@ final class MoveOptions {
         return move != null && (move.isRunning() || move.phase().equals(PlanDocument.Move.DRAFTED));
     }
 
+    static boolean isCancelled(PlanDocument plan) {
+        PlanDocument.Move move = plan.move();
+        return move != null && move.isIn(KeyMove.Phase.CANCELLED);
+    }
+
     /// Moves the keys, or without `--move-keys` only checks them.
-    void run(NodeClient client, PlanDocument plan, ProgressLine progress) throws CommandFailed, InterruptedException {
+    void run(NodeAddressOptions node, Address address, PlanDocument plan, ProgressLine progress)
+            throws CommandFailed, InterruptedException {
         if (!isNeededBy(plan)) {
             throw new CommandFailed(ExitCode.FAILURE, "the draft moves no keys; murmur plan shows it");
         }
-        var access = new NodePlan(client, plan.cluster(), progress);
-        try {
-            Mover mover = new Mover(access, Objects.requireNonNull(plan.move()), allowed(), client.timeout(), progress);
+        try (var access = new NodePlan(node, address, plan.cluster(), progress)) {
+            Mover mover = new Mover(access, Objects.requireNonNull(plan.move()), allowed(), node.timeout(), progress);
             if (movesKeys) {
                 mover.move();
             } else {
@@ -75,24 +79,6 @@ final class MoveOptions {
             throw new CommandFailed(ExitCode.FAILURE, String.valueOf(failed.getMessage()));
         } finally {
             progress.clear();
-        }
-    }
-
-    private record NodePlan(NodeClient client, String cluster, ProgressLine progress) implements MovePlan {
-
-        @Override
-        public PlanDocument current() throws CommandFailed, InterruptedException {
-            return client.get(PlanCommand.PATH, StatusJson::readPlan);
-        }
-
-        @Override
-        public PlanDocument order(List<String> words) throws CommandFailed, InterruptedException {
-            return client.post(PlanCommand.actionPath(cluster, PlanDocument.Move.ACTION, words), StatusJson::readPlan);
-        }
-
-        @Override
-        public TargetCluster discover() throws CommandFailed, InterruptedException {
-            return TargetCluster.discover(client, progress::printLine);
         }
     }
 }

@@ -74,8 +74,8 @@ import picocli.CommandLine.Spec;
             "",
             "These actions take effect immediately:",
             "  commit                       execute the draft, and show its progress",
-            "  check                        list the keys that a new protocol cannot hold",
             "  commit --move-keys           the same, if keys move to another protocol",
+            "  check                        show what such a move would do and need",
             "  watch                        show the progress until the plan has ended",
             "  pause, resume                stop starting new moves, or continue",
             "  abort                        discard the draft; if none, end the running plan",
@@ -148,18 +148,15 @@ public final class PlanCommand implements Callable<Integer> {
                 out.print(new String(client.post(actionPath(plan)), StandardCharsets.UTF_8));
                 return ExitCode.OK;
             } else if (action.equals(CHECK) || (moveOptions != null && MoveOptions.isNeededBy(plan))) {
+                PrintWriter lines =
+                        isJson ? Objects.requireNonNull(spec).commandLine().getErr() : out;
                 Objects.requireNonNullElseGet(moveOptions, MoveOptions::new)
-                        .run(
-                                client,
-                                plan,
-                                new ProgressLine(
-                                        isJson
-                                                ? Objects.requireNonNull(spec)
-                                                        .commandLine()
-                                                        .getErr()
-                                                : out,
-                                        isTerminal && !isJson));
+                        .run(nodeOptions, client.address(), plan, new ProgressLine(lines, isTerminal && !isJson));
                 plan = client.get(PATH, StatusJson::readPlan);
+            } else if (moveOptions != null && MoveOptions.isCancelled(plan)) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        "the move has been cancelled; to try again, wait with murmur plan watch, and draft it anew");
             } else if (!action.isEmpty() && !action.equals(WATCH) && (moveOptions == null || plan.move() == null)) {
                 plan = client.post(actionPath(plan), StatusJson::readPlan);
             }

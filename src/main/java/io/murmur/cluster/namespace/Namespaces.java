@@ -33,7 +33,7 @@ public final class Namespaces implements NamespaceSource {
     /// The bounds of each namespace, in the order of [#all]. Empty unless a plan changes the rules.
     private final List<QuorumBounds> planBounds;
 
-    private final long switches;
+    private final Switches switches;
     private final @Nullable KeyMove move;
     private final @Nullable Namespaces hidden;
     private final boolean hasHiddenLeaderless;
@@ -61,7 +61,17 @@ public final class Namespaces implements NamespaceSource {
             @Nullable String reserved,
             List<SizeLimit> databaseLimits,
             List<QuorumBounds> planBounds) {
-        this(defaultNamespace, named, groupRanges, homeIndexes, reserved, databaseLimits, planBounds, null, null, 0);
+        this(
+                defaultNamespace,
+                named,
+                groupRanges,
+                homeIndexes,
+                reserved,
+                databaseLimits,
+                planBounds,
+                null,
+                null,
+                Switches.NONE);
     }
 
     private Namespaces(
@@ -74,7 +84,7 @@ public final class Namespaces implements NamespaceSource {
             List<QuorumBounds> planBounds,
             @Nullable KeyMove move,
             @Nullable Namespaces hidden,
-            long switches) {
+            Switches switches) {
         this.switches = switches;
         this.move = move;
         this.hidden = hidden;
@@ -159,8 +169,8 @@ public final class Namespaces implements NamespaceSource {
                 switches);
     }
 
-    /// Returns a copy that knows how many moves of keys have reached their switch.
-    public Namespaces afterSwitches(long count) {
+    /// Returns a copy that knows which moves of keys have reached their switch.
+    public Namespaces afterSwitches(Switches reached) {
         return new Namespaces(
                 defaultNamespace,
                 named,
@@ -171,11 +181,10 @@ public final class Namespaces implements NamespaceSource {
                 planBounds,
                 move,
                 hidden,
-                count);
+                reached);
     }
 
-    /// Returns a number that grows whenever a move has put the keys of a namespace into other groups or partitions.
-    public long switches() {
+    public Switches switches() {
         return switches;
     }
 
@@ -186,7 +195,11 @@ public final class Namespaces implements NamespaceSource {
 
     /// Returns whether a key is in the namespace of a move that is not decided yet.
     public boolean isMoving(Key key) {
-        return move != null && !move.isDecided() && of(key).name().equals(move.namespace());
+        return move != null && isMoving(of(key));
+    }
+
+    public boolean isMoving(Namespace namespace) {
+        return move != null && !move.isDecided() && namespace.name().equals(move.namespace());
     }
 
     /// Returns the same namespaces with the hidden copy in place of the moving one, or null if there is no such copy.

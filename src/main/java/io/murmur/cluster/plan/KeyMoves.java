@@ -128,7 +128,7 @@ public final class KeyMoves {
         }
         NextEpoch next = new NextEpoch(lastEpoch, viewpoint);
         next.rules = Objects.requireNonNull(next.plan).rules();
-        next.switches++;
+        next.switches = next.switches.after(move.namespace(), viewpoint.wallMillis());
         next.tokenFloor = Math.max(next.tokenFloor, lastToken);
         // A replica then serves the target only after it has learned its settings, such as its change feed.
         next.raisePartitionEpochs();

@@ -7,6 +7,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.cluster.namespace.KeyMove;
+import io.murmur.cluster.namespace.Switches;
 import io.murmur.cluster.ring.ContactOrder;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
@@ -36,7 +37,7 @@ final class NextEpoch {
     String outcome;
     RepairRecord repairs;
     long tokenFloor;
-    long switches;
+    Switches switches;
 
     NextEpoch(FormedCluster lastEpoch, Viewpoint viewpoint) {
         this.lastEpoch = lastEpoch;

@@ -7,6 +7,7 @@ import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Engine;
 import io.murmur.engine.Sequenced;
+import io.murmur.engine.StoredReply;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Client;
@@ -285,6 +286,11 @@ final class Execution {
                 return row.equals(HiddenKeys.LAST_TOKEN)
                         ? Pages.encodeCounter(Math.max(lastToken, Pages.decodeCounter(item)))
                         : item;
+            }
+
+            @Override
+            public List<Key> replyRows() {
+                return register.onceReplies().stream().map(StoredReply::row).toList();
             }
 
             // A script gets the same error for every other key, whether or not that key is in this group.

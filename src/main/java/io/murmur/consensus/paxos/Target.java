@@ -1,6 +1,7 @@
 package io.murmur.consensus.paxos;
 
 import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.engine.HiddenRows;
 import io.murmur.engine.Sequenced;
 import io.murmur.engine.StoredReply;
 import io.murmur.engine.keys.KeyCommands;
@@ -40,6 +41,8 @@ record Target(Key key, Use use) {
                         || command.is(0, StoredReply.RESTORE))
                 && command.size() > 1) {
             return new Target(Key.inDatabase(database, command.bytesAt(1)), Use.WRITE);
+        } else if (command.is(0, HiddenRows.COMMAND) && command.size() > 1) {
+            return new Target(Key.inDatabase(database, command.bytesAt(1)), Use.READ);
         } else if (command.is(0, FunctionsVersion.COMMAND)) {
             return new Target(HiddenKeys.FUNCTIONS_REGISTER, Use.EITHER);
         }

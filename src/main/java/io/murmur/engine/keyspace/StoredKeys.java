@@ -1,6 +1,7 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.machine.Key;
+import java.util.List;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,11 @@ public interface StoredKeys {
     /// @param rows the approximate size of the page
     default NavigableMap<Key, @Nullable Item> pageAfter(int databaseMask, Key key, int rows) {
         throw new Aborted("NOTSUPPORTED", "keys cannot be listed here; nothing was done");
+    }
+
+    /// Returns the rows of [HiddenKeys#REPLY_DATABASES] if they are stored with the key of the command, as in Paxos.
+    default List<Key> replyRows() {
+        return List.of();
     }
 
     /// Checks the time limit. It is called periodically while a long command executes.

@@ -135,6 +135,11 @@ public final class Workspace {
         return validUntilMillis;
     }
 
+    /// See [StoredKeys#replyRows].
+    public List<Key> replyRows() {
+        return stored.replyRows();
+    }
+
     public CommandEnvironment environment() {
         return environment;
     }

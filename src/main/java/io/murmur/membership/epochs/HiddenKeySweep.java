@@ -19,10 +19,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Deletes the leaderless keys of the hidden copy of a move. Groups need no sweep, because a new run gets new ones, and
 /// nodes delete those that the epoch no longer has. Thread-safe.
 public final class HiddenKeySweep {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HiddenKeySweep.class);
 
     private static final int PAGE_KEYS = 256;
     private static final long RETRY_MILLIS = 1_000;
@@ -62,10 +66,17 @@ public final class HiddenKeySweep {
             sweep = new Sweep(
                     move.sinceEpoch(),
                     CompletableFuture.supplyAsync(() -> sweep(formed, move), delayed)
-                            .exceptionally(_ -> false));
+                            .exceptionally(HiddenKeySweep::onFailure));
             lastSweep = sweep;
         }
         return sweep.isEmpty().getNow(false);
+    }
+
+    private static boolean onFailure(Throwable failure) {
+        if (!(failure.getCause() instanceof CancellationException)) {
+            LOG.warn("The unused copy of a namespace could not be deleted, so this is tried again", failure);
+        }
+        return false;
     }
 
     /// Makes one pass, and returns whether it has found nothing to delete.

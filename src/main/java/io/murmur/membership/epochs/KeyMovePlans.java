@@ -3,6 +3,7 @@ package io.murmur.membership.epochs;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.cluster.namespace.Namespace;
@@ -59,7 +60,9 @@ final class KeyMovePlans {
                 move == null ? 0 : move.sinceEpoch(),
                 namespace.protocol().settingName(),
                 namespace.together(),
-                namespace.conflict() == ConflictRule.LAST_WRITER);
+                namespace.conflict() == ConflictRule.LAST_WRITER,
+                namespace.commit() != CommitProtocol.OFF,
+                namespace.hasBestEffortConditions());
     }
 
     static String describeWait(KeyMove move) {

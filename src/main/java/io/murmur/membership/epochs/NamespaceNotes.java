@@ -12,7 +12,19 @@ final class NamespaceNotes {
 
     private NamespaceNotes() {}
 
-    static List<String> of(String name, Namespaces before, Namespaces after) {
+    /// @param canMove whether `plan commit --move-keys` can make the change
+    static List<String> of(String name, Namespaces before, Namespaces after, boolean canMove) {
+        List<String> notes = new ArrayList<>(lossesOf(name, before, after));
+        notes.add("until the plan ends, commands on keys of the namespace " + name + " get TRYAGAIN");
+        if (canMove) {
+            notes.replaceAll(note -> "without --move-keys, " + note);
+            notes.addFirst("if the namespace has keys, run murmur plan check, and then murmur plan commit --move-keys."
+                    + " Commands then keep working, and the keys need twice their disk space for a while");
+        }
+        return List.copyOf(notes);
+    }
+
+    private static List<String> lossesOf(String name, Namespaces before, Namespaces after) {
         Namespace earlier = LimitNotes.find(before, name);
         if (earlier == null) {
             return List.of("this creates the new namespace " + name + ". To change an existing one ("

@@ -213,14 +213,8 @@ final class PlanReport {
                         NamespaceNotes.of(
                                 reservedNamespace,
                                 ClusterRules.namespacesOf(formed.rules()),
-                                ClusterRules.namespacesOf(plan.rules())));
-                notes.add("until the plan ends, commands on keys of the namespace " + reservedNamespace
-                        + " get TRYAGAIN");
-                if (preview.rules().movedBy(plan.rules()) != null) {
-                    notes.add("if the namespace has keys, run murmur plan check, and then murmur plan commit"
-                            + " --move-keys. Commands then keep working, and the keys need twice their disk space"
-                            + " for a while");
-                }
+                                ClusterRules.namespacesOf(plan.rules()),
+                                preview.rules().movedBy(plan.rules()) != null));
             }
             if (plan.rules().replicas() == 1 && formed.rules().replicas() > 1) {
                 notes.add("with one replica, losing a disk loses its keys");

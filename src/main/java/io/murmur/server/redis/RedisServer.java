@@ -12,6 +12,7 @@ import io.murmur.resp.WriteLimits;
 import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.server.redis.admin.ScriptInfo;
 import io.murmur.server.redis.backup.BackupListener;
+import io.murmur.server.redis.backup.GroupQueries;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.cluster.ServerMode;
@@ -26,6 +27,7 @@ import io.murmur.server.redis.group.CommandMeter;
 import io.murmur.server.redis.group.FunctionStore;
 import io.murmur.server.redis.leaderless.data.ExpiryOptions;
 import io.murmur.server.redis.link.LinkService;
+import io.murmur.server.redis.move.EarlierAttempts;
 import io.murmur.server.redis.move.MoveServices;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.sentinel.Sentinel;
@@ -179,6 +181,9 @@ public final class RedisServer {
         ClusterView cluster = services.cluster();
         SlowLog slowLog =
                 new SlowLog(services.live()::slowNanos, wallClock, new ShownClusterCache(cluster, ServerMode.CLUSTER));
+        GroupQueries queries = raft == null
+                ? null
+                : new GroupQueries(raft.plan(), raft.commands(), (int) settings.commandTimeoutMillis());
         this.dependencies = new ConnectionDependencies(
                 cluster.current().self().id(),
                 cluster,
@@ -198,6 +203,7 @@ public final class RedisServer {
                         () -> settings.value().isConfigured() || cluster.acceptsLargeValues()),
                 new WriteGate(services.namespaces(), services.statistics().capacities()),
                 services.moves().gate(),
+                new EarlierAttempts(services.namespaces(), services.users().commands(), queries, wallClock),
                 slowLog,
                 new CommandSampler(services.namespaces(), slowLog, System.nanoTime()),
                 new WrittenEvents(cluster.current().partitions(), services.namespaces()),
@@ -208,7 +214,8 @@ public final class RedisServer {
                 wallClock);
         this.sentinel =
                 new Sentinel(settings.sentinel(), services.topology(), services.broker(), dependencies.sessions());
-        ServerCommands commands = new ServerCommands(settings, services, dependencies, sentinel, random.nextLong());
+        ServerCommands commands =
+                new ServerCommands(settings, services, dependencies, sentinel, queries, random.nextLong());
         this.clusterCache = new ShownClusterCache(cluster, ServerMode.CLUSTER);
         CommandRegistry clusterCommands = commands.buildRegistry(clusterCache);
         CommandRegistry plainCommands = commands.buildRegistry(new ShownClusterCache(cluster, ServerMode.STANDALONE));

@@ -42,6 +42,7 @@ import io.murmur.server.redis.leaderless.execution.ExecutionDependencies;
 import io.murmur.server.redis.leaderless.execution.LeaderlessTransactions;
 import io.murmur.server.redis.link.LinkCommands;
 import io.murmur.server.redis.move.MoveCommands;
+import io.murmur.server.redis.move.SentCommands;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.pubsub.PubSubCommands;
 import io.murmur.server.redis.scripts.NodeScripts;
@@ -68,14 +69,17 @@ final class ServerCommands {
     private final Sentinel sentinel;
     private final @Nullable GroupQueries queries;
     private final NodeScripts scripts;
+    private final SentCommands sent;
     private @Nullable HiddenTarget lastTarget;
 
+    /// @param queries null if the node runs no groups
     /// @param operationIdPrefix the prefix of this run's operation ids, chosen at random at each start
     ServerCommands(
             RedisServerSettings settings,
             RedisServer.Services services,
             ConnectionDependencies connectionDependencies,
             Sentinel sentinel,
+            @Nullable GroupQueries queries,
             long operationIdPrefix) {
         this.settings = settings;
         this.services = services;
@@ -87,10 +91,8 @@ final class ServerCommands {
                 new Arguments(settings.keyBytesMax()),
                 new ExpiryOptions(services.cluster()));
         this.accessLog = new AccessLog(services.users().audit(), connectionDependencies.wallClock());
-        RedisServer.RaftServices raft = services.raft();
-        this.queries = raft == null
-                ? null
-                : new GroupQueries(raft.plan(), raft.commands(), (int) settings.commandTimeoutMillis());
+        this.queries = queries;
+        this.sent = new SentCommands(services.namespaces(), System::nanoTime);
         this.scripts = ScriptHost.open(services, queries);
     }
 
@@ -106,6 +108,7 @@ final class ServerCommands {
         this.accessLog = visible.accessLog;
         this.queries = null;
         this.scripts = visible.scripts;
+        this.sent = new SentCommands(hidden.namespaces(), System::nanoTime);
     }
 
     /// Returns the commands that write to the hidden copy of a run. All connections of the mover share them.
@@ -134,6 +137,7 @@ final class ServerCommands {
                 table,
                 accessLog,
                 new ReadRecorder(capacities),
+                sent::record,
                 settings.arguments().othersMax());
         if (mode == ServerMode.SENTINEL) {
             registry.restrict(SentinelPort::refusalOf);
@@ -230,6 +234,8 @@ final class ServerCommands {
                             connectionDependencies.sessions(),
                             queries,
                             new KeyDumps(dataDependencies, cluster, queries),
+                            sent,
+                            scripts,
                             run -> targetOf(run, raft, cluster))
                     .registerIn(registry);
         }

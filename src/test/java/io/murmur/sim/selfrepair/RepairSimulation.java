@@ -4,6 +4,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.durable.RepairRecord;
+import io.murmur.cluster.namespace.Switches;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.Repairs;
 import io.murmur.cluster.plan.Steps;
@@ -261,7 +262,8 @@ final class RepairSimulation {
                 last.rules(),
                 last.stewards(),
                 last.lost(),
-                new Planning(List.of(change), planning.plan(), planning.outcome(), planning.repairs(), 0, 0),
+                new Planning(
+                        List.of(change), planning.plan(), planning.outcome(), planning.repairs(), 0, Switches.NONE),
                 last.placement(),
                 last.functions(),
                 Links.NONE);

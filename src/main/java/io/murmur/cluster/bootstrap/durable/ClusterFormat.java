@@ -6,6 +6,7 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
 import io.murmur.cluster.namespace.KeyMove;
+import io.murmur.cluster.namespace.Switches;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Sites;
@@ -14,6 +15,8 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -65,7 +68,7 @@ public final class ClusterFormat {
         writeAll(planning.draft(), ClusterFormat::write, out);
         out.varint((plan == null ? 0 : HAS_PLAN)
                 | (formed.keyMove() == null ? 0 : HAS_KEY_MOVE)
-                | (planning.switches() > 0 ? HAS_SWITCHES : 0)
+                | (planning.switches().count() > 0 ? HAS_SWITCHES : 0)
                 | (hasPlacement ? HAS_PLACEMENT : 0)
                 | (hasFunctions ? HAS_FUNCTIONS : 0)
                 | (hasRepairs ? HAS_REPAIRS : 0)
@@ -82,8 +85,8 @@ public final class ClusterFormat {
         if (planning.tokenFloor() > 0) {
             out.varint(planning.tokenFloor());
         }
-        if (planning.switches() > 0) {
-            out.varint(planning.switches());
+        if (planning.switches().count() > 0) {
+            writeSwitches(planning.switches(), out);
         }
         if (hasPlacement) {
             formed.placement().sites().writeTo(out);
@@ -144,7 +147,7 @@ public final class ClusterFormat {
                             Texts.read(in),
                             (flags & HAS_REPAIRS) == 0 ? RepairRecord.NONE : readRepairs(in),
                             (flags & HAS_TOKEN_FLOOR) == 0 ? 0 : in.varint(),
-                            (flags & HAS_SWITCHES) == 0 ? 0 : in.varint()),
+                            (flags & HAS_SWITCHES) == 0 ? Switches.NONE : readSwitches(in)),
                     (flags & HAS_PLACEMENT) == 0 ? LeaderPlacement.NONE : readPlacement(in, map.epoch()),
                     (flags & HAS_FUNCTIONS) == 0 ? StoredFunctions.NONE : readFunctions(in, map.epoch()),
                     readLinks(flags, in));
@@ -305,5 +308,22 @@ public final class ClusterFormat {
             elements.add(reader.apply(in));
         }
         return elements;
+    }
+
+    private static void writeSwitches(Switches switches, BytesWriter out) {
+        out.varint(switches.count()).varint(switches.lastMillis().size());
+        switches.lastMillis().forEach((namespace, millis) -> {
+            Texts.write(out, namespace);
+            out.i64(millis);
+        });
+    }
+
+    private static Switches readSwitches(BytesReader in) {
+        long count = in.varint();
+        SortedMap<String, Long> lastMillis = new TreeMap<>();
+        for (int left = in.count(in.remaining()); left > 0; left--) {
+            lastMillis.put(Texts.read(in), in.i64());
+        }
+        return new Switches(count, lastMillis);
     }
 }

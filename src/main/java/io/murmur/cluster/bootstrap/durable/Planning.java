@@ -1,6 +1,7 @@
 package io.murmur.cluster.bootstrap.durable;
 
 import io.murmur.cluster.namespace.KeyMove;
+import io.murmur.cluster.namespace.Switches;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.machine.NodeId;
 import java.util.List;
@@ -16,9 +17,14 @@ import org.jspecify.annotations.Nullable;
 /// @param repairs the state of self-repair, which also starts plans
 /// @param tokenFloor the highest fencing token of the groups from which a plan has taken keys, or 0. All later tokens
 ///     of the cluster exceed it
-/// @param switches how many moves of keys have reached their switch
+/// @param switches the moves of keys that have reached their switch
 public record Planning(
-        List<Change> draft, @Nullable Plan plan, String outcome, RepairRecord repairs, long tokenFloor, long switches) {
+        List<Change> draft,
+        @Nullable Plan plan,
+        String outcome,
+        RepairRecord repairs,
+        long tokenFloor,
+        Switches switches) {
 
     public static final Planning NOTHING = new Planning(List.of(), null, "");
 
@@ -28,7 +34,7 @@ public record Planning(
 
     /// Creates the value for a cluster that has never used self-repair.
     public Planning(List<Change> draft, @Nullable Plan plan, String outcome) {
-        this(draft, plan, outcome, RepairRecord.NONE, 0, 0);
+        this(draft, plan, outcome, RepairRecord.NONE, 0, Switches.NONE);
     }
 
     /// One requested change.

@@ -134,7 +134,7 @@ public final class LocalReplica {
         areRowsWhole = areRowsWhole || (raft.term() > pageTerm && index >= raft.commitIndex() && raft.isUpToDate());
     }
 
-    long appliedIndex() {
+    public long appliedIndex() {
         return appliedIndex;
     }
 

@@ -56,7 +56,9 @@ public record PlanDocument(
             long sinceEpoch,
             String protocol,
             boolean together,
-            boolean lastWriter) {
+            boolean lastWriter,
+            boolean commitsAcrossGroups,
+            boolean bestEffortConditions) {
         public static final String ACTION = "move-keys";
         public static final String DRAFTED = "drafted";
 

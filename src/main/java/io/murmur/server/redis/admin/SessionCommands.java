@@ -82,7 +82,7 @@ public final class SessionCommands {
                 ? new CausalSession(snapshot.partitions())
                 : SessionToken.decode(issuer, snapshot.partitions(), token);
         SessionIndexes indexes = session.localIndexes();
-        if (indexes != null && namespaces.current().switches() > 0) {
+        if (indexes != null && namespaces.current().switches().count() > 0) {
             // The session's writes may have moved to groups that its token does not list.
             indexes.requireLeadersOfOtherGroups();
         }

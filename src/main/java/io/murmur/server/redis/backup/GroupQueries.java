@@ -12,6 +12,7 @@ import io.murmur.shard.GroupPlan;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /// Sends requests that belong to no connection, such as those of a backup, to Raft and Paxos groups. All of them must
@@ -50,12 +51,26 @@ public final class GroupQueries {
     /// Sends an operation to a group. The result completes with the reply, or with an error after which the client
     /// may retry.
     public CompletableFuture<Reply> send(GroupId group, int database, GroupOperation operation) {
+        return send(group, database, operation, (reply, _) -> reply);
+    }
+
+    /// Asks the leader of a Raft group for its committed log index. The result is a number or an error.
+    public CompletableFuture<Reply> committedIndexOf(GroupId group) {
+        return send(
+                group,
+                0,
+                new GroupOperation.Barrier(),
+                (reply, served) -> reply instanceof Reply.Failure ? reply : Reply.number(served.logIndex()));
+    }
+
+    private CompletableFuture<Reply> send(
+            GroupId group, int database, GroupOperation operation, BiFunction<Reply, Served, Reply> resultOf) {
         CompletableFuture<Reply> result = new CompletableFuture<>();
         var request = new GroupRequest(0, nextConnectionId.incrementAndGet(), database, operation);
         commands.submit(group, request, timeoutMillis, new ClientCommands.Receiver() {
             @Override
             public void onReply(Reply reply, Served served) {
-                result.complete(reply);
+                result.complete(resultOf.apply(reply, served));
             }
 
             @Override

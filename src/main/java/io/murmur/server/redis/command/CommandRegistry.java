@@ -106,6 +106,12 @@ public final class CommandRegistry {
         }
     }
 
+    /// Learns of each valid command that its user may send.
+    @FunctionalInterface
+    public interface Observer {
+        void onCommand(CommandFacts facts, Request request, Session session);
+    }
+
     private static final Entry CLOSE_WITHOUT_REPLY = new Entry(null, UNKNOWN, Call::closeWithoutReply, false, false);
 
     /// A registered command.
@@ -126,6 +132,7 @@ public final class CommandRegistry {
     private final CommandTable table;
     private final AccessLog accessLog;
     private final ReadRecorder reads;
+    private final Observer observer;
     private final int argumentsMax;
     private final NameTable<Registration> registrations;
     private @Nullable CommandRoute route;
@@ -133,7 +140,9 @@ public final class CommandRegistry {
 
     /// @param accessLog records the commands that users were denied
     /// @param argumentsMax the maximum number of arguments for commands that the [CommandRoute] does not take
-    public CommandRegistry(CommandTable table, AccessLog accessLog, ReadRecorder reads, int argumentsMax) {
+    public CommandRegistry(
+            CommandTable table, AccessLog accessLog, ReadRecorder reads, Observer observer, int argumentsMax) {
+        this.observer = observer;
         this.reads = reads;
         this.argumentsMax = argumentsMax;
         this.table = table;
@@ -254,6 +263,7 @@ public final class CommandRegistry {
         CommandFacts facts = entry.facts();
         if (facts != null) {
             reads.record(facts, request, session);
+            observer.onCommand(facts, request, session);
         }
         return entry;
     }

@@ -400,9 +400,7 @@ final class Connection implements Subscriber.Outlet {
         if (target != null && !dependencies.moves().isOpen(target.run())) {
             refuse(MoveCommands.ENDED);
             return;
-        } else if (target == null
-                && (move != null || dependencies.moves().openMove() != null)
-                && !move().admit(request)) {
+        } else if (target == null && (move != null || dependencies.moves().hasHadMove()) && !move().admit(request)) {
             return;
         }
         CommandRegistry.Entry registered = registry.entryOf(request, session);
@@ -443,7 +441,7 @@ final class Connection implements Subscriber.Outlet {
 
     MoveHold move() {
         if (move == null) {
-            move = new MoveHold(this, loop, dependencies.moves(), commands);
+            move = new MoveHold(this, loop, dependencies, commands);
         }
         return move;
     }

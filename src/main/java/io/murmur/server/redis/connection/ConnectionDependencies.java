@@ -7,6 +7,7 @@ import io.murmur.messaging.tracking.Tracking;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.move.CommandGate;
+import io.murmur.server.redis.move.EarlierAttempts;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
@@ -32,6 +33,7 @@ public record ConnectionDependencies(
         LargeArguments largeArguments,
         WriteGate writeGate,
         CommandGate moves,
+        EarlierAttempts earlierAttempts,
         SlowLog slowLog,
         CommandSampler sampler,
         WrittenEvents writtenEvents,

@@ -5,11 +5,13 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.move.CommandGate;
+import io.murmur.server.redis.move.EarlierAttempts;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.SessionLink;
 import io.murmur.server.redis.session.Transaction;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +36,16 @@ final class MoveHold {
     private final Connection connection;
     private final ConnectionLoop loop;
     private final CommandGate gate;
+    private final EarlierAttempts earlierAttempts;
     private final Collection<PendingCommand> commands;
 
     /// The epoch of the last pause for which this connection has reported that its commands have ended.
     private long drainedPause;
 
     private boolean isWaiting;
+
+    /// The search for an earlier attempt of the postponed request, or null.
+    private @Nullable CompletableFuture<Optional<Reply.Failure>> lookup;
 
     /// The epoch that began the phase in which this connection has been waiting, or 0.
     private long waitingEpoch;
@@ -52,10 +58,15 @@ final class MoveHold {
     private boolean isParked;
 
     /// @param commands the connection's commands whose replies have not been written
-    MoveHold(Connection connection, ConnectionLoop loop, CommandGate gate, Collection<PendingCommand> commands) {
+    MoveHold(
+            Connection connection,
+            ConnectionLoop loop,
+            ConnectionDependencies dependencies,
+            Collection<PendingCommand> commands) {
         this.connection = connection;
         this.loop = loop;
-        this.gate = gate;
+        this.gate = dependencies.moves();
+        this.earlierAttempts = dependencies.earlierAttempts();
         this.commands = commands;
     }
 
@@ -73,17 +84,40 @@ final class MoveHold {
         if (gate.admits(request, mayHold)) {
             // All commands of a pipeline share the time that they may wait for one pause.
             waitingEpoch = move != null && move.phase() == KeyMove.Phase.PAUSED ? waitingEpoch : 0;
-            return true;
-        } else if (hasWaitedTooLong()) {
+            return admitUnlessRetry(request, transaction);
+        }
+        // Another switch may follow, after which the result would be out of date.
+        lookup = null;
+        if (hasWaitedTooLong()) {
             return giveUp(request, transaction);
         }
+        postpone(request);
+        later(this::resume);
+        return false;
+    }
+
+    private boolean admitUnlessRetry(Request request, @Nullable Transaction transaction) {
+        var refusal = lookup == null ? earlierAttempts.check(request, connection.session()) : lookup;
+        lookup = null;
+        if (refusal == null) {
+            return true;
+        } else if (refusal.isDone()) {
+            return refusal.join().map(error -> fail(transaction, error)).orElse(true);
+        }
+        lookup = refusal;
+        postpone(request);
+        var _ = refusal.whenComplete((_, _) -> loop.execute(this::resume));
+        return false;
+    }
+
+    private void postpone(Request request) {
         connection.input().postpone(request);
         isWaiting = true;
-        later(() -> {
-            isWaiting = false;
-            connection.advance();
-        });
-        return false;
+    }
+
+    private void resume() {
+        isWaiting = false;
+        connection.advance();
     }
 
     /// Starts the clock at the first call in a phase.
@@ -96,19 +130,24 @@ final class MoveHold {
         return move != null && gate.nanoTime() - waitingSinceNanos >= WAIT_NANOS_MAX;
     }
 
-    /// Makes a request fail, and returns whether it must start nevertheless. A transaction fails as a whole at `EXEC`,
-    /// because after a refused `MULTI`, the rest of the pipeline would run as single commands.
     private boolean giveUp(Request request, @Nullable Transaction transaction) {
-        if (transaction != null) {
-            transaction.fail(WAITED_TOO_LONG);
-        } else if (request.is(0, "MULTI")) {
-            // The mover does not wait for this transaction, so the pause holds its commands.
+        if (transaction == null && request.is(0, "MULTI")) {
+            // After a refused MULTI, the rest of the pipeline would run as single commands. The mover does not wait
+            // for this transaction, so the pause holds its commands.
             drainedPause = waitingEpoch;
-        } else {
-            connection.refuse(WAITED_TOO_LONG);
-            return false;
+            return true;
         }
-        return true;
+        return fail(transaction, WAITED_TOO_LONG);
+    }
+
+    /// Makes a request fail, and returns whether it must start nevertheless. A transaction fails as a whole at `EXEC`.
+    private boolean fail(@Nullable Transaction transaction, Reply.Failure error) {
+        if (transaction == null) {
+            connection.refuse(error);
+        } else {
+            transaction.fail(error);
+        }
+        return transaction != null;
     }
 
     private void later(Runnable task) {
@@ -149,8 +188,7 @@ final class MoveHold {
     }
 
     private void interrupt(PendingCommand command) {
-        // XREAD would resolve the id $ again, and could skip entries. So it ends as if it had timed out.
-        interrupted = gate.useOf(command.request()) == CommandGate.Use.WRITE ? command : null;
+        interrupted = command;
         connection.session().interruptBlocked();
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// This class validates the request and routes the wrapped command like any other command. Without a sequence number,
 /// the group receives the whole request. With a sequence number, it receives a [Sequenced] operation.
-final class OnceCommands {
+public final class OnceCommands {
 
     static final String NAME = "KV.ONCE";
     static final Reply CANNOT_WRAP = new Reply.Failure(
@@ -130,15 +130,20 @@ final class OnceCommands {
         return number;
     }
 
-    /// Builds the [Sequenced] operation for a request that has been validated. The user's name becomes part of the
-    /// id, so that a user can neither read the replies of another user nor supersede that user's operations.
-    static Sequenced operationOf(Call call, List<Request> commands) {
-        String user = call.session().user().name();
+    /// Returns the id under which a group keeps a [Sequenced] operation. It includes the user's name, so that a user
+    /// can neither read the replies of another user nor supersede that user's operations.
+    public static byte[] idOf(Session session, byte[] clientId) {
+        String user = session.user().name();
         // The user's name is written with its length, so that two pairs of user and id never give the same bytes.
-        byte[] id = new BytesWriter(1 + call.request().bytesAt(1).length)
+        return new BytesWriter(1 + clientId.length)
                 .bytes(Value.of(user.equals(User.DEFAULT) ? "" : user).bytes())
-                .raw(call.request().bytesAt(1))
+                .raw(clientId)
                 .toByteArray();
+    }
+
+    /// Builds the [Sequenced] operation for a request that has been validated.
+    static Sequenced operationOf(Call call, List<Request> commands) {
+        byte[] id = idOf(call.session(), call.request().bytesAt(1));
         return Sequenced.of(id, sequenceNumberOf(call.request()), call.session().database(), commands);
     }
 }

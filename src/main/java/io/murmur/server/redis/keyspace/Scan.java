@@ -58,7 +58,7 @@ final class Scan implements KeyWalk.Visitor {
         this.call = call;
         this.dependencies = dependencies;
         this.partitions = cluster.snapshot().partitions();
-        this.switches = dependencies.namespaces().current().switches();
+        this.switches = dependencies.namespaces().current().switches().count();
         Request request = call.request();
         ScanCursor startCursor = positionOf(ScanCursor.parse(request.text(1)).unmarked(partitions, switches), cluster);
         this.walk = new KeyWalk(call, cluster, this, startCursor);

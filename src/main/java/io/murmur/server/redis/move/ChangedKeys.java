@@ -5,6 +5,8 @@ import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,13 +31,15 @@ public final class ChangedKeys {
 
     private final NamespaceSource namespaces;
     private final long bytesMax;
+    private final Safeguards safeguards;
     private final SequencedSet<Key> names = new LinkedHashSet<>();
     private volatile long ticket = NO_TICKET;
     private long bytes;
     private long pageNumber;
     private Page lastPage = new Page(List.of(), true);
 
-    public ChangedKeys(NamespaceSource namespaces, long bytesMax) {
+    public ChangedKeys(NamespaceSource namespaces, long bytesMax, Safeguards safeguards) {
+        this.safeguards = safeguards;
         this.namespaces = namespaces;
         this.bytesMax = bytesMax;
     }
@@ -57,8 +61,12 @@ public final class ChangedKeys {
     }
 
     /// Notes a change of a row of a group. Must be called after reads can see the change.
+    ///
+    /// @param key for a fence or a reply in a Raft group of the moving namespace, the name of [HiddenKeys#foreign]
     public void onGroupRowChanged(Key key) {
-        if (ticket != NO_TICKET && !HiddenKeys.isHidden(key)) {
+        if (ticket != NO_TICKET && HiddenKeys.groupOfForeign(key) >= 0) {
+            add(key);
+        } else if (ticket != NO_TICKET && !HiddenKeys.isHidden(key)) {
             note(key, false);
         }
     }
@@ -83,8 +91,10 @@ public final class ChangedKeys {
 
     private synchronized void add(Key key) {
         bytes += ticket != NO_TICKET && names.add(key) ? weightOf(key) : 0;
-        if (bytes > bytesMax) {
+        if (bytes > bytesMax && safeguards.has(Safeguard.MOVE_REPORTS_LOST_NAMES)) {
             forget();
+        } else if (bytes > bytesMax) {
+            bytes -= weightOf(names.removeFirst());
         }
     }
 

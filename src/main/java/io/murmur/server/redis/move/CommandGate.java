@@ -6,6 +6,8 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.engine.WriteKind;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
@@ -37,18 +39,17 @@ public final class CommandGate {
     private final NamespaceSource namespaces;
     private final CommandTable table;
     private final LongSupplier nanoClock;
+    private final Safeguards safeguards;
     private long holdUntilNanos;
     private long paceUntilNanos;
     private long nanosPerWrite;
     private long nextWriteNanos;
 
-    /// The last runs in which a client may have taken a lock, or has used a fence or `KV.ONCE`.
+    /// The last run in which a client may have taken a lock.
     private volatile long lockRun;
 
-    private volatile long fenceRun;
-    private volatile long onceRun;
-
-    public CommandGate(NamespaceSource namespaces, CommandTable table, LongSupplier nanoClock) {
+    public CommandGate(NamespaceSource namespaces, CommandTable table, LongSupplier nanoClock, Safeguards safeguards) {
+        this.safeguards = safeguards;
         this.namespaces = namespaces;
         this.table = table;
         this.nanoClock = nanoClock;
@@ -68,6 +69,12 @@ public final class CommandGate {
         return move == null || move.isDecided() ? null : move;
     }
 
+    /// Returns false if no move can affect any command, which is so until the first one begins.
+    public boolean hasHadMove() {
+        Namespaces current = namespaces.current();
+        return current.move() != null || current.switches().count() > 0;
+    }
+
     /// Returns whether the mover may still write to the hidden copy of this run.
     public boolean isOpen(long run) {
         KeyMove move = openMove();
@@ -83,7 +90,8 @@ public final class CommandGate {
             return true;
         }
         Request command = WriteKind.unwrap(request);
-        boolean isHeld = move.phase() == KeyMove.Phase.PAUSED && mayHold;
+        boolean isHeld =
+                move.phase() == KeyMove.Phase.PAUSED && mayHold && safeguards.has(Safeguard.MOVE_HOLDS_COMMANDS);
         Use use = useOf(command);
         // The writes of a transaction take their turns when they are queued.
         boolean needsTurn = use == Use.WRITE && move.phase() == KeyMove.Phase.COPYING && !command.is(0, "EXEC");
@@ -92,17 +100,10 @@ public final class CommandGate {
         } else if (isHeld || (needsTurn && !takeTurn())) {
             return false;
         }
-        CommandFacts facts = factsOf(command);
+        CommandFacts facts = factsOf(table, command);
         if (facts != null
                 && (LockCommands.NAMES.contains(facts.name()) || facts.group().equals("scripting"))) {
             lockRun = move.run();
-        }
-        for (int index = 0; index < request.size() - command.size(); index++) {
-            if (request.is(index, LockCommands.FENCE)) {
-                fenceRun = move.run();
-            } else if (request.is(index, "KV.ONCE")) {
-                onceRun = move.run();
-            }
         }
         return true;
     }
@@ -110,7 +111,7 @@ public final class CommandGate {
     /// Returns how a request can use the moving namespace. A data command without keys can use any namespace.
     public Use useOf(Request request) {
         Request command = WriteKind.unwrap(request);
-        CommandFacts facts = factsOf(command);
+        CommandFacts facts = factsOf(table, command);
         if (facts == null) {
             return Use.NONE;
         }
@@ -126,7 +127,8 @@ public final class CommandGate {
         return !isUsed ? Use.NONE : isRead ? Use.READ : Use.WRITE;
     }
 
-    private @Nullable CommandFacts factsOf(Request command) {
+    /// Returns null unless the command exists and has a valid number of arguments.
+    static @Nullable CommandFacts factsOf(CommandTable table, Request command) {
         CommandFacts named = table.find(command.bytesAt(0));
         CommandFacts facts = named != null && table.isContainer(named) ? table.findSubcommand(command) : named;
         return facts != null && facts.acceptsArgumentCount(command.size()) ? facts : null;
@@ -161,13 +163,5 @@ public final class CommandGate {
 
     boolean mayHaveIssuedTokens(long run) {
         return lockRun == run;
-    }
-
-    boolean hasUsedOnce(long run) {
-        return onceRun == run;
-    }
-
-    boolean hasUsedFences(long run) {
-        return fenceRun == run;
     }
 }

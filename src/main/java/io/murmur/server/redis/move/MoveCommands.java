@@ -1,9 +1,6 @@
 package io.murmur.server.redis.move;
 
 import io.murmur.cluster.namespace.KeyMove;
-import io.murmur.consensus.group.message.GroupId;
-import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -13,10 +10,9 @@ import io.murmur.server.redis.backup.KeyDumps;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.command.HiddenTarget;
+import io.murmur.server.redis.scripts.NodeScripts;
 import io.murmur.server.redis.session.SessionDirectory;
-import io.murmur.shard.GroupPlan;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +26,8 @@ public record MoveCommands(
         SessionDirectory sessions,
         GroupQueries queries,
         KeyDumps dumps,
+        SentCommands sent,
+        NodeScripts scripts,
         LongFunction<HiddenTarget> targetOf) {
 
     public static final Reply.Failure ENDED =
@@ -45,22 +43,32 @@ public record MoveCommands(
             new Reply.Failure("NOPERM", "a move reads and writes all keys, so its user needs the rule allkeys");
 
     public void registerIn(CommandRegistry registry) {
-        registry.serve("KV.MOVE BEGIN", inRun(this::begin))
+        var groups = new GroupSteps(services, queries);
+        registry.serve(
+                        "KV.MOVE SENT",
+                        CommandHandler.needingAllKeys(
+                                NEEDS_ALL_KEYS,
+                                call -> call.answer(sent.describe(call.request().text(2)))))
+                .serve("KV.MOVE BEGIN", inRun(this::begin))
                 .serve("KV.MOVE CHANGES", inRun(this::changes))
                 .serveExclusively("KV.MOVE DUMP", inRun(call -> dumps.reply(call, 3)))
                 .serve("KV.MOVE DRAIN", inRun(this::drain))
-                .serve("KV.MOVE SETTLE", inRun(this::settle))
+                .serve("KV.MOVE ROWS", inRun(groups::readRows))
+                .serve("KV.MOVE SPEND", inRun(groups::spend))
+                .serve("KV.MOVE SCRIPTS", inRun(this::listScripts))
+                .serve("KV.MOVE SETTLE", inRun(groups::settle))
+                .serve("KV.MOVE APPLIED", inRun(groups::checkApplied))
                 .serveExclusively("KV.MOVE TARGET", inRun(this::target));
     }
 
     /// Registers the subcommands where no move can be driven.
     public static void registerEndedIn(CommandRegistry registry) {
-        for (String name : List.of("BEGIN", "CHANGES", "DUMP", "DRAIN", "SETTLE", "TARGET")) {
+        for (String name : "SENT BEGIN CHANGES DUMP ROWS SPEND SCRIPTS DRAIN SETTLE APPLIED TARGET".split(" ", -1)) {
             registry.serve("KV.MOVE " + name, call -> call.answer(ENDED));
         }
     }
 
-    /// Every subcommand names its run first.
+    /// Every subcommand of a run names it first.
     private CommandHandler inRun(CommandHandler handler) {
         return CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, call -> {
             if (services.gate().isOpen(runOf(call))) {
@@ -83,7 +91,7 @@ public record MoveCommands(
     }
 
     /// Handles `CHANGES run ticket page hold-millis writes-per-second`. The reply has the names, and flags for the last
-    /// page, and for new fencing tokens, fences and replies of `KV.ONCE`.
+    /// page and for new fencing tokens.
     private void changes(Call call) {
         Request request = call.request();
         ChangedKeys.Page page = services.changes().take(request.number(3), request.number(4));
@@ -97,9 +105,7 @@ public record MoveCommands(
                         .<Reply>map(key -> Reply.bulk(key.bytes()))
                         .toList()),
                 flag(page.isLast()),
-                flag(gate.mayHaveIssuedTokens(runOf(call))),
-                flag(gate.hasUsedFences(runOf(call))),
-                flag(gate.hasUsedOnce(runOf(call)))));
+                flag(gate.mayHaveIssuedTokens(runOf(call)))));
     }
 
     private static Reply flag(boolean isSet) {
@@ -122,29 +128,10 @@ public record MoveCommands(
                 _ -> call.answer(flag(drained.stream().allMatch(CompletableFuture::join))));
     }
 
-    /// Handles `SETTLE run`. It replies when the leaders of a `raft` source have applied, and so have noted, every
-    /// change that a client can know of. Other protocols note a change before they acknowledge it.
-    private void settle(Call call) {
-        GroupPlan plan = queries.plan();
-        KeyMove move = services.gate().openMove();
-        List<CompletableFuture<Reply>> replies = plan.replicas().keySet().stream()
-                .filter(group -> move != null
-                        && plan.namespaceOf(group).name().equals(move.namespace())
-                        && !plan.namespaceOf(group).isPaxos())
-                .map(this::settle)
-                .toList();
-        call.await(
-                GroupQueries.allOf(replies), reply -> call.answer(reply instanceof Reply.Failure ? reply : Replies.OK));
-    }
-
-    /// A listing waits for prepared transactions. The barrier waits for writes that were acknowledged before the leader
-    /// committed them, and reports a flush that has yet to delete its keys.
-    private CompletableFuture<Reply> settle(GroupId group) {
-        return queries.send(group, 0, new GroupOperation.ListKeys(0, 1, 0))
-                .thenCompose(listed -> listed instanceof Reply.Failure
-                        ? CompletableFuture.completedFuture(listed)
-                        : queries.send(group, 0, new GroupOperation.Barrier()))
-                .thenApply(reply -> reply.equals(Replies.NULL) ? FailureReplies.of(Failure.TRY_AGAIN) : reply);
+    private void listScripts(Call call) {
+        call.answer(new Reply.Array(scripts.loaded().stream()
+                .<Reply>map(code -> Reply.bulk(code.bytes()))
+                .toList()));
     }
 
     /// Handles `TARGET run`, after which the commands of the connection use the hidden copy.

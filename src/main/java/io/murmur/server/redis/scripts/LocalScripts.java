@@ -2,6 +2,7 @@ package io.murmur.server.redis.scripts;
 
 import io.murmur.resp.CommandError;
 import io.murmur.script.ScriptSource;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -84,6 +85,10 @@ final class LocalScripts {
         return result == null
                 ? CompletableFuture.completedFuture(get(digest) != null)
                 : result.exceptionally(_ -> false);
+    }
+
+    synchronized List<ScriptSource> loaded() {
+        return loaded.all();
     }
 
     synchronized void clear() {

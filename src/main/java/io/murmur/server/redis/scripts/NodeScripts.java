@@ -96,6 +96,11 @@ public final class NodeScripts {
         return local.has(digest).thenApply(_ -> Optional.ofNullable(local.get(digest)));
     }
 
+    /// Returns the sources of the scripts of `SCRIPT LOAD` that this node has.
+    public List<Value> loaded() {
+        return local.loaded().stream().map(ScriptSource::code).toList();
+    }
+
     /// Deletes the scripts of all reachable nodes.
     CompletionStage<?> flush() {
         local.clear();

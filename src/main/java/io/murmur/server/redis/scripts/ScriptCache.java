@@ -2,6 +2,7 @@ package io.murmur.server.redis.scripts;
 
 import io.murmur.script.ScriptSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Scripts by digest, up to a total size. The least recently used script is evicted first. Not thread-safe.
@@ -32,6 +33,10 @@ final class ScriptCache {
         while (bytes > bytesMax) {
             bytes -= weightOf(scripts.pollFirstEntry().getValue());
         }
+    }
+
+    List<ScriptSource> all() {
+        return List.copyOf(scripts.values());
     }
 
     void clear() {

@@ -13,6 +13,7 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguards;
 import io.murmur.resp.Request;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -27,8 +28,9 @@ final class ChangedKeysTest {
 
     private Namespaces namespaces = in(KeyMove.Phase.COPYING);
     private long nanos;
-    private final ChangedKeys changes = new ChangedKeys(() -> namespaces, 250);
-    private final CommandGate gate = new CommandGate(() -> namespaces, KnownCommands.TABLE, () -> nanos);
+    private final ChangedKeys changes = new ChangedKeys(() -> namespaces, 250, Safeguards.ALL);
+    private final CommandGate gate =
+            new CommandGate(() -> namespaces, KnownCommands.TABLE, () -> nanos, Safeguards.ALL);
 
     private static Namespaces in(KeyMove.Phase phase) {
         var target = new Namespace(

@@ -8,6 +8,7 @@ import io.murmur.access.KnownCommands;
 import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.machine.Safeguards;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
@@ -38,8 +39,8 @@ final class LongPauseTest {
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        var gate =
-                new CommandGate(() -> gated, KnownCommands.TABLE, () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(20)));
+        var gate = new CommandGate(
+                () -> gated, KnownCommands.TABLE, () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(20)), Safeguards.ALL);
         server = new RaftServer(folder, SOURCE, gate);
     }
 

@@ -60,6 +60,13 @@ final class MoveSimulation {
     /// Where keys are stored: the range of the groups, or this value for the leaderless rows.
     private static final int LEADERLESS = -1;
 
+    /// A step that the model of the mover can leave out.
+    enum Step {
+        DRAIN,
+        NOTE_BEFORE_COPY,
+        EMPTY_THE_TARGET
+    }
+
     private record Epoch(FormedCluster formed, Namespaces namespaces) {}
 
     /// A command that has passed the gate. A value of 0 is a read, and a negative one a delete.
@@ -77,12 +84,12 @@ final class MoveSimulation {
         }
 
         private CommandGate newGate() {
-            return new CommandGate(() -> known.namespaces(), KnownCommands.TABLE, () -> nanos);
+            return new CommandGate(() -> known.namespaces(), KnownCommands.TABLE, () -> nanos, safeguards);
         }
 
         private ChangedKeys newChanges() {
             // Now and then, the limit is too small for all names.
-            return new ChangedKeys(() -> known.namespaces(), random.nextInt(8) == 0 ? 300 : 1_000);
+            return new ChangedKeys(() -> known.namespaces(), random.nextInt(8) == 0 ? 300 : 1_000, safeguards);
         }
 
         void restart() {
@@ -97,6 +104,7 @@ final class MoveSimulation {
 
     private final Random random;
     private final Safeguards safeguards;
+    private final Set<Step> omitted;
     private final List<Node> nodes = new ArrayList<>();
     private final Map<Integer, Map<Key, Long>> places = new TreeMap<>();
     private final Map<Key, Long> acknowledged = new TreeMap<>();
@@ -105,7 +113,8 @@ final class MoveSimulation {
     private long nanos;
     private @Nullable ModelMover mover;
 
-    MoveSimulation(long seed, Safeguards safeguards) {
+    MoveSimulation(long seed, Safeguards safeguards, Set<Step> omitted) {
+        this.omitted = omitted;
         this.random = new Random(seed);
         this.safeguards = safeguards;
         var members = IntStream.rangeClosed(1, 3)
@@ -125,7 +134,7 @@ final class MoveSimulation {
     }
 
     long switches() {
-        return latest.formed().planning().switches();
+        return latest.formed().planning().switches().count();
     }
 
     MoveSimulation run() {
@@ -193,7 +202,7 @@ final class MoveSimulation {
             return;
         }
         boolean isSweeping = Steps.mustSweep(formed, node.id);
-        if (isSweeping && latest.namespaces().hasHiddenLeaderless()) {
+        if (isSweeping && latest.namespaces().hasHiddenLeaderless() && !omitted.contains(Step.EMPTY_THE_TARGET)) {
             keysAt(LEADERLESS).clear();
         }
         Map<Integer, Long> caughtUp = Map.of(
@@ -273,14 +282,15 @@ final class MoveSimulation {
 
         ModelMover() {
             steps.add(() -> !isIn(latest.formed(), Phase.PREPARING));
-            nodes.forEach(node -> steps.add(() -> {
-                node.changes.begin(run);
-                return true;
-            }));
+            nodes.forEach(node -> steps.add(() -> begin(node)));
             steps.add(() -> {
                 toCopy.addAll(keysAt(source).keySet());
                 return true;
             });
+            if (omitted.contains(Step.NOTE_BEFORE_COPY)) {
+                steps.add(this::copy);
+                nodes.forEach(node -> steps.add(() -> begin(node)));
+            }
         }
 
         /// Takes one step, which is repeated until it returns true. Returns false when the mover has ended.
@@ -298,6 +308,11 @@ final class MoveSimulation {
             }
             KeyMove move = latest.formed().keyMove();
             return !hasFailed && move != null && !move.isDecided();
+        }
+
+        private boolean begin(Node node) {
+            node.changes.begin(run);
+            return true;
         }
 
         private void addRound() {
@@ -334,7 +349,9 @@ final class MoveSimulation {
                 steps.clear();
                 return true;
             }
-            return move != null && move.sinceEpoch() == pause && node.inFlight.isEmpty();
+            return move != null
+                    && move.sinceEpoch() == pause
+                    && (node.inFlight.isEmpty() || omitted.contains(Step.DRAIN));
         }
 
         private boolean switchOver() {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// Classifies a command by what happens to its meaning when replicas merge.
-enum CommandKind {
+public enum CommandKind {
     /// Changes nothing.
     READ,
     /// Sets, deletes or expires whole keys, whatever they hold.
@@ -40,13 +40,20 @@ enum CommandKind {
         if (isScript(facts) ? facts.flags().contains("readonly") : !writesKey(facts, request, keyCount)) {
             return READ;
         }
+        return ofWrite(facts, request, cluster.hasConditionalScores());
+    }
+
+    /// Classifies a command that may write.
+    ///
+    /// @param hasConditionalScores see [ClusterView#hasConditionalScores]
+    public static CommandKind ofWrite(CommandFacts facts, Request request, boolean hasConditionalScores) {
         return switch (facts.name()) {
             case "SET", "MSETEX" -> SetOptions.readsValue(request) ? DECISION : OVERWRITE;
             case "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT" ->
                 hasAny(request, 3, request.size(), EXPIRY_CONDITIONS) ? DECISION : OVERWRITE;
             case "DELEX" -> request.size() > 2 ? DECISION : OVERWRITE;
             case "SETEX", "PSETEX", "MSET", "DEL", "UNLINK", "PERSIST" -> OVERWRITE;
-            case "ZADD", "GEOADD" -> decidesOnScore(request, cluster) ? DECISION : MERGEABLE;
+            case "ZADD", "GEOADD" -> decidesOnScore(request, hasConditionalScores) ? DECISION : MERGEABLE;
             case "HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT" ->
                 hasBesideFields(request, 1, EXPIRY_CONDITIONS) ? DECISION : MERGEABLE;
             case "HSETEX" -> hasBesideFields(request, 2, FIELD_CONDITIONS) ? DECISION : MERGEABLE;
@@ -87,12 +94,12 @@ enum CommandKind {
 
     /// The options of `ZADD` and `GEOADD` precede the first number. A score keeps its `GT` or `LT`, so those merge. An
     /// increment does not keep them.
-    private static boolean decidesOnScore(Request request, ClusterView cluster) {
+    private static boolean decidesOnScore(Request request, boolean hasConditionalScores) {
         int end = 2;
         while (end < request.size() && hasAny(request, end, end + 1, SCORE_OPTIONS)) {
             end++;
         }
-        boolean keepsComparison = cluster.hasConditionalScores() && !hasAny(request, 2, end, List.of("INCR"));
+        boolean keepsComparison = hasConditionalScores && !hasAny(request, 2, end, List.of("INCR"));
         return hasAny(request, 2, end, keepsComparison ? List.of("NX", "XX") : EXPIRY_CONDITIONS);
     }
 
