@@ -81,7 +81,8 @@ final class KeyWalk {
     /// Returns the current position as a cursor.
     ScanCursor cursor() {
         SlotShare share = startCursor.share();
-        return ScanCursor.roundedDown(share == null ? cluster.share() : share, slot, hash);
+        return ScanCursor.roundedDown(share == null ? cluster.share() : share, slot, hash)
+                .markable(partitions);
     }
 
     /// Returns whether the cursor has advanced since this iteration started.

@@ -44,9 +44,12 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
 
     /// Returns the last position at or before the given one that a cursor can represent.
     static ScanCursor roundedDown(SlotShare share, int slot, long hash) {
-        int droppedBits = Long.SIZE
-                - (share.equals(SlotShare.ALL) ? ALL_KEYS_HASH_BITS : BITS_AFTER_SLOT - 2 * bitsPerNodeIndex(share));
-        return new ScanCursor(share, slot, hash >>> droppedBits << droppedBits);
+        return new ScanCursor(share, slot, hash & -lowestHashBitOf(share));
+    }
+
+    private static long lowestHashBitOf(SlotShare share) {
+        int bits = share.equals(SlotShare.ALL) ? ALL_KEYS_HASH_BITS : BITS_AFTER_SLOT - 2 * bitsPerNodeIndex(share);
+        return 1L << (Long.SIZE - bits);
     }
 
     private static int bitsPerNodeIndex(SlotShare share) {
@@ -90,12 +93,19 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
         return new ScanCursor(new SlotShare(nodeIndexes >>> nodeBits, nodeIndexes & ((1 << nodeBits) - 1)), slot, hash);
     }
 
+    /// Returns the last position at or before this one that can be [#marked].
+    ScanCursor markable(Partitions partitions) {
+        return new ScanCursor(share, slot, hash & ~markBitIn(partitions));
+    }
+
     /// Returns this position for a client. A move of keys changes their order, so the cursor records the number of
     /// switches, as an offset from the first slot of its partition.
     ScanCursor marked(Partitions partitions, long switches) {
-        return isEnd() || share == null || switches == 0
-                ? this
-                : new ScanCursor(share, firstSlotIn(partitions) + markOf(partitions, switches), hash);
+        if (isEnd() || share == null || switches == 0) {
+            return this;
+        }
+        long markBit = switches % 2 * markBitIn(partitions);
+        return new ScanCursor(share, firstSlotIn(partitions) + markOf(partitions, switches), hash | markBit);
     }
 
     /// Reverses [#marked]. Returns the beginning if keys have moved since, because the scan could otherwise skip them.
@@ -103,10 +113,13 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
         if (isEnd() || share == null || switches == 0) {
             return this;
         }
-        int firstSlot = firstSlotIn(partitions);
-        return slot - firstSlot == markOf(partitions, switches)
-                ? new ScanCursor(share, firstSlot, hash)
-                : new ScanCursor(share, 0, 0);
+        ScanCursor position = new ScanCursor(share, firstSlotIn(partitions), hash).markable(partitions);
+        return equals(position.marked(partitions, switches)) ? position : new ScanCursor(share, 0, 0);
+    }
+
+    /// A partition with a single slot has no offsets, so the lowest bit of the hash stands in for them.
+    private long markBitIn(Partitions partitions) {
+        return share != null && partitions.slotsPerPartition() == 1 ? lowestHashBitOf(share) : 0;
     }
 
     private int firstSlotIn(Partitions partitions) {

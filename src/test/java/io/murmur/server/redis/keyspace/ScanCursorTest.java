@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.resp.CommandError;
 import io.murmur.server.redis.cluster.SlotShare;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that the cursors of `SCAN` work with clients in any language.
 class ScanCursorTest {
@@ -104,6 +107,22 @@ class ScanCursorTest {
     void rejectsCursorsThatAreNot64BitNumbers() {
         for (String text : new String[] {"-1", "99999999999999999999", "", "x"}) {
             assertThrows(CommandError.class, () -> ScanCursor.parse(text));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 256, 16_384})
+    void startsAgainAfterTheSwitchOfAMove(int count) {
+        Partitions partitions = new Partitions(count);
+        for (long hash : new long[] {0, -1}) {
+            ScanCursor position = ScanCursor.roundedDown(SlotShare.ALL, partitions.firstSlotOf(count - 1), hash)
+                    .markable(partitions);
+            for (long switches = 0; switches < 3; switches++) {
+                ScanCursor sent =
+                        ScanCursor.parse(position.marked(partitions, switches).toString());
+                assertEquals(position, sent.unmarked(partitions, switches));
+                assertEquals(ScanCursor.START_OF_ALL, sent.unmarked(partitions, switches + 1));
+            }
         }
     }
 }
