@@ -273,7 +273,8 @@ final class RepairCheck {
                     : "its last " + REPAIRS_PER_PLAN_MAX + " repairs did not finish. Check its volume, then run "
                             + command();
         }
-        return Steps.hasWork(formed)
+        // A move of keys needs all members, so it would wait forever. The repair cancels it.
+        return Steps.hasWork(formed) && (plan == null || plan.keyMove() == null || plan.isPaused())
                 ? "another plan is running, which murmur plan shows. If that plan waits for " + subject.name()
                         + ", run " + command()
                 : null;

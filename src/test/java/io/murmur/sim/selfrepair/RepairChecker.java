@@ -94,7 +94,9 @@ final class RepairChecker {
         RepairRecord.Repair running = last.planning().repairs().running();
         require(!last.planning().repairs().isPaused(), repair + " began during a pause");
         require(
-                !Steps.hasWork(last) || (running != null && running.name().equals(repair.name())),
+                !Steps.hasWork(last)
+                        || last.keyMove() != null
+                        || (running != null && running.name().equals(repair.name())),
                 repair + " began during another plan");
         require(next.planning().draft().equals(last.planning().draft()), repair + " changed the draft");
         if (repair.kind() == RepairRecord.Kind.READMIT) {

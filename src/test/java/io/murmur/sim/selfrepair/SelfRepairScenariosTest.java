@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.durable.RepairRecord;
+import io.murmur.cluster.namespace.KeyMove;
+import io.murmur.cluster.plan.KeyMoves;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.Repairs;
 import io.murmur.cluster.plan.Steps;
@@ -580,6 +582,22 @@ final class SelfRepairScenariosTest {
         assertStatus(1, State.NEEDS_OPERATOR, "a draft");
         order(Orders::abort);
         assertWholeAfter(REPLACE);
+    }
+
+    @Test
+    void cancelsAMoveOfKeysThatWaitsForTheLostMember() {
+        start(Options.of(4));
+        var target = new FormedCluster.Rules(latest().rules().replicas(), "default{protocol=raft}");
+        var change = new Planning.Change(Planning.Kind.NAMESPACE, "default", "protocol=raft", target);
+        order((last, viewpoint) -> Orders.draft(last, viewpoint, List.of(change)));
+        order((last, viewpoint) ->
+                KeyMoves.begin(last, viewpoint, rules -> new KeyMoves.RunRules(last.rules(), rules)));
+        node(3).destroyVolume();
+        runUntil(() -> !repairs().isEmpty());
+        assertEquals(
+                KeyMove.Phase.CANCELLED,
+                Objects.requireNonNull(latest().keyMove()).phase());
+        assertEquals(List.of(), cluster.checker().violations());
     }
 
     @Test
