@@ -3,9 +3,11 @@ package io.murmur.backup.export;
 import io.murmur.backup.archive.FeedPosition;
 import io.murmur.backup.load.LibraryLoader;
 import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
@@ -122,6 +124,21 @@ public final class ClusterReader implements AutoCloseable {
 
     /// Reads all keys into `sink`.
     public void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        try {
+            readAll(sink);
+        } catch (CommandFailed failed) {
+            // A move of keys deletes the groups that are being read, which is the better explanation.
+            if (session.sendWithoutRetry(List.of(new TargetCommand(0, Resp.request("KV.BACKUP", "LAYOUT"))))
+                            .getFirst()
+                    instanceof Reply.Array current) {
+                requireSameNamespaces(Layout.parse(current));
+            }
+            throw failed;
+        }
+        requireSameNamespaces(currentLayout());
+    }
+
+    private void readAll(KeySink sink) throws IOException, CommandFailed, InterruptedException {
         // Drain all namespaces before reading any: wait until their acknowledged transactions are applied. If this
         // happened later, the wait would include transactions that started during the backup, and a failed
         // coordinator could block it.
@@ -144,8 +161,11 @@ public final class ClusterReader implements AutoCloseable {
         if (fenceReader != null) {
             refreshTokenCounters(fenceReader);
         }
-        // If a plan has changed the namespaces during the read, keys may have been missed.
-        if (!currentLayout().hasSameNamespaces(layout)) {
+    }
+
+    /// If a plan has changed the namespaces during the read, keys may have been missed.
+    private void requireSameNamespaces(Layout current) throws CommandFailed {
+        if (!current.hasSameNamespaces(layout)) {
             throw new CommandFailed(
                     ExitCode.FAILURE, "a plan has changed the namespaces meanwhile; run the command again");
         }
