@@ -3,6 +3,7 @@ package io.murmur.load.backup;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.RespClient;
 import io.murmur.tool.Parallel;
+import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +13,14 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /// Clients that overwrite random keys at a fixed rate, never retry, and remember what they have written.
+///
+/// A latency counts from the time at which the write was due, so a slow cluster does not lower the rate.
 final class SteadyWriters {
 
-    private static final int CLIENTS = 10;
+    private static final int CLIENTS = 50;
     private static final int TIMEOUT_MILLIS = 120_000;
 
     /// The latencies of one period.
@@ -49,19 +51,20 @@ final class SteadyWriters {
         return new Latencies(nanos.size(), nanos.get(nanos.size() * 99 / 100) / 1e6, nanos.getLast() / 1e6);
     }
 
-    private List<Long> write(int client, BooleanSupplier isOver) throws IOException {
+    private List<Long> write(int client, BooleanSupplier isOver) throws IOException, InterruptedException {
         List<Long> nanos = new ArrayList<>();
         SplittableRandom random = new SplittableRandom();
         try (RespClient connection = new RespClient(fleet.address(client % fleet.size()), TIMEOUT_MILLIS)) {
+            long dueNanos = System.nanoTime() + intervalNanos * client / CLIENTS;
             do {
                 // Each key has one writer, so its last value is known.
                 String key = "key" + (random.nextInt(keys / CLIENTS) * CLIENTS + client);
                 String value = String.format(Locale.ROOT, "%0100d", random.nextLong(Long.MAX_VALUE));
-                long beganNanos = System.nanoTime();
+                Pause.until(dueNanos);
                 connection.expect("OK", "SET", key, value);
-                nanos.add(System.nanoTime() - beganNanos);
+                nanos.add(System.nanoTime() - dueNanos);
                 written.put(key, value);
-                LockSupport.parkNanos(intervalNanos - nanos.getLast());
+                dueNanos += intervalNanos;
             } while (!isOver.getAsBoolean());
         }
         return nanos;
