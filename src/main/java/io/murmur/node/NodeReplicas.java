@@ -127,7 +127,8 @@ final class NodeReplicas {
                 new CommandGate(known, context.users().users().commands(), System::nanoTime, Safeguards.ALL),
                 changedKeys,
                 dataPath.coordinators(),
-                consensus::hasApplied);
+                consensus::hasApplied,
+                () -> context.report().disk().hasRoom());
         this.weakWrites = new WeakWrites(unmeasuredOperations, known);
         this.operations =
                 new MeasuredOperations(weakWrites, metrics.operations(), metrics.latencies(), System::nanoTime);

@@ -194,7 +194,7 @@ final class KeyMovePathTest {
         String digest = nodes.ask(1, "SCRIPT", "LOAD", "return 42").replace("\"", "");
 
         move("protocol=active", "").assertIs(1, "a stream, which the active namespace");
-        nodes.plan(1, "check --drop fences").assertIs(1, "will be refused: KV.LOCK, XADD");
+        nodes.plan(1, "check --drop fences").assertIs(1, "will be refused: KV.FENCE, KV.LOCK, XADD");
         nodes.plan(1, "namespace m together=off").assertIs(0, "--move-keys");
         Future<String> popped = threads.submit(() -> nodes.ask(2, "BLPOP", "m:queue", "0"));
         await("the client is blocked", () -> nodes.ask(2, "CLIENT", "LIST").contains("flags=b"));
@@ -261,6 +261,7 @@ final class KeyMovePathTest {
         try (RawClient client = nodes.connect(1)) {
             assertEquals("1", client.ask("KV.ONCE", "single", "INCR", "m:count"));
             assertEquals("[2]", askInTransaction(client));
+            write("KV.SET", "m:set", "value", "ID", "overtaken");
             for (String protocol : List.of("paxos", "raft")) {
                 isStopped.set(false);
                 Future<Integer> writes = startFencedWrites("m:" + protocol);
@@ -277,6 +278,9 @@ final class KeyMovePathTest {
                 assertTrue(client.ask("KV.ONCE", "single", "INCR", "m:count").startsWith("-SUPERSEDED"));
             }
             assertTrue(askInTransaction(client).contains("SUPERSEDED"));
+            assertTrue(client.ask("KV.SET", "m:set", "late", "ID", "overtaken", "FIRST")
+                    .startsWith("-SUPERSEDED"));
+            assertTrue(client.ask("KV.ONCE", "incomplete", "SEQ").startsWith("-ERR wrong number"));
             assertEquals("3", client.ask("KV.ONCE", "transaction", "SEQ", "6", "INCR", "m:count"));
             assertEquals("3", client.ask("KV.ONCE", "transaction", "SEQ", "6", "INCR", "m:count"));
         }

@@ -259,6 +259,8 @@ class ActiveReplicationSimulationTest {
                     TOKEN_FOLLOWS_TIME,
                     KEEP_TOKEN_FLOOR,
                     SWITCH_IN_OWN_PAUSE,
+                    MOVE_HOLDS_COMMANDS,
+                    MOVE_REPORTS_LOST_NAMES,
                     OUTVOTE_NEEDS_NEWEST_LOG,
                     REFUSE_STALE_TOKEN,
                     EVICTION_SPARES_LOCKS,

@@ -108,6 +108,9 @@ final class Differences {
         }
         List<String> lines = new ArrayList<>(List.of("Of the commands that clients have sent" + period + ", these"));
         namesByTreatment.forEach((treatment, names) -> lines.add("  " + treatment + ": " + String.join(", ", names)));
+        if (lines.stream().anyMatch(line -> line.contains("KV.ONCE"))) {
+            lines.add("The Java client stops sending KV.ONCE by itself.");
+        }
         return lines;
     }
 }

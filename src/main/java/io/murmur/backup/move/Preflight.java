@@ -8,10 +8,12 @@ import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.resp.Reply;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.Texts;
 import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -33,16 +35,22 @@ record Preflight(MovePlan plan, PlanDocument.Move move, Set<Loss> allowed, Progr
 
     /// @param isOutOfTime whether to leave the remaining keys unread
     void run(BooleanSupplier isOutOfTime) throws IOException, CommandFailed, InterruptedException {
+        String obstacle = move.obstacle();
+        if (obstacle != null) {
+            throw new CommandFailed(ExitCode.FAILURE, obstacle);
+        }
         TargetCluster cluster = plan.discover();
         ReadThrottle throttle = new ReadThrottle(0, progress);
+        List<Reply> sent;
+        try (AllNodes nodes = new AllNodes(cluster)) {
+            sent = nodes.ask("SENT", move.namespace());
+        }
         try (ClusterReader reader = new ClusterReader(cluster, throttle);
-                TargetSession session = cluster.session();
-                AllNodes nodes = new AllNodes(cluster)) {
+                TargetSession session = cluster.session()) {
             Layout.Namespace source = sourceIn(reader);
             KeyCheck check = newCheck(cluster, source, session);
             boolean isComplete = read(reader, check, () -> throttle.fractionDone() > 0 && isOutOfTime.getAsBoolean());
-            Differences.describe(
-                            nodes.ask("SENT", source.name()), Differences.Rules.of(source), Differences.Rules.of(move))
+            Differences.describe(sent, Differences.Rules.of(source), Differences.Rules.of(move))
                     .forEach(progress::printLine);
             check.requireWhole(progress::printLine);
             check.printDropped(progress::printLine);

@@ -45,7 +45,7 @@ final class KeyMovePlans {
     }
 
     /// Describes the running move, or else the one that the draft would need. Returns null if there is none.
-    static PlanDocument.@Nullable Move describe(FormedCluster formed) {
+    static PlanDocument.@Nullable Move describe(FormedCluster formed, Viewpoint viewpoint, CommonFeatures features) {
         FormedCluster.Rules target = KeyMoves.targetOf(formed);
         if (target == null) {
             return null;
@@ -62,7 +62,17 @@ final class KeyMovePlans {
                 namespace.together(),
                 namespace.conflict() == ConflictRule.LAST_WRITER,
                 namespace.commit() != CommitProtocol.OFF,
-                namespace.hasBestEffortConditions());
+                namespace.hasBestEffortConditions(),
+                move == null ? obstacleOf(formed, viewpoint, features) : null);
+    }
+
+    private static @Nullable String obstacleOf(FormedCluster formed, Viewpoint viewpoint, CommonFeatures features) {
+        try {
+            var _ = proposalOf(List.of("begin"), features).apply(formed, viewpoint);
+            return null;
+        } catch (PlanRefused refused) {
+            return refused.getMessage();
+        }
     }
 
     static String describeWait(KeyMove move) {

@@ -94,7 +94,7 @@ final class PlanReport {
                         .toList(),
                 formed.rules().settings(),
                 host.features().level(),
-                KeyMovePlans.describe(formed));
+                KeyMovePlans.describe(formed, viewpoint, host.features()));
     }
 
     private List<String> pauseWarnings() {

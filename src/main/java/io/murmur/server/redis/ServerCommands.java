@@ -92,7 +92,7 @@ final class ServerCommands {
                 new ExpiryOptions(services.cluster()));
         this.accessLog = new AccessLog(services.users().audit(), connectionDependencies.wallClock());
         this.queries = queries;
-        this.sent = new SentCommands(services.namespaces(), System::nanoTime);
+        this.sent = new SentCommands(services.namespaces(), services.users().commands(), System::nanoTime);
         this.scripts = ScriptHost.open(services, queries);
     }
 
@@ -108,7 +108,7 @@ final class ServerCommands {
         this.accessLog = visible.accessLog;
         this.queries = null;
         this.scripts = visible.scripts;
-        this.sent = new SentCommands(hidden.namespaces(), System::nanoTime);
+        this.sent = new SentCommands(hidden.namespaces(), services.users().commands(), System::nanoTime);
     }
 
     /// Returns the commands that write to the hidden copy of a run. All connections of the mover share them.

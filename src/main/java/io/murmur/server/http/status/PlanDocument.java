@@ -49,6 +49,7 @@ public record PlanDocument(
     /// @param run the epoch in which the copying last began from scratch
     /// @param sinceEpoch the epoch in which the phase began
     /// @param protocol the protocol at the end of the plan. `together` and `lastWriter` also describe that state
+    /// @param obstacle why a drafted move cannot begin now, or null
     public record Move(
             String namespace,
             String phase,
@@ -58,7 +59,10 @@ public record PlanDocument(
             boolean together,
             boolean lastWriter,
             boolean commitsAcrossGroups,
-            boolean bestEffortConditions) {
+            boolean bestEffortConditions,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String obstacle) {
         public static final String ACTION = "move-keys";
         public static final String DRAFTED = "drafted";
 

@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
 /// as a group would have kept its reply.
 public final class EarlierAttempts {
 
-    private static final Optional<Reply.Failure> SUPERSEDED = Optional.of(new Reply.Failure(
+    private static final Reply.Failure SUPERSEDED = new Reply.Failure(
             "SUPERSEDED",
             "the namespace has changed its protocol since this operation began, so this attempt was not executed, but"
-                    + " an earlier one may have been"));
+                    + " an earlier one may have been");
 
     private static final Reply.Failure LOOKUP_FAILED = new Reply.Failure(
             "TRYAGAIN", "the earlier attempts of this operation cannot be looked up now; not executed, try again");
@@ -82,9 +82,10 @@ public final class EarlierAttempts {
             return null;
         }
         Request outer = request.is(0, "KV.DELAYS") && request.size() > 1 ? request.subRequest(1) : request;
-        boolean isOnce = outer.is(0, "KV.ONCE") && outer.size() > 2;
+        boolean isOnce = outer.is(0, "KV.ONCE") && outer.size() > 2 && !(outer.is(2, "SEQ") && outer.size() < 5);
         Request command = WriteKind.unwrap(outer);
-        if (!isOnce && !WriteKind.mayBeRetry(command)) {
+        byte[] id = isOnce ? outer.bytesAt(1) : idOptionOf(command);
+        if (id.length == 0) {
             return null;
         }
         Namespace namespace = namespaceOf(command, session);
@@ -93,9 +94,9 @@ public final class EarlierAttempts {
         if (namespace == null || switchMillis == 0) {
             return null;
         }
-        byte[] id = isOnce ? outer.bytesAt(1) : idOptionOf(command);
-        if (!isOnce && wasCreatedBefore(id, switchMillis, namespace)) {
-            return CompletableFuture.completedFuture(SUPERSEDED);
+        // A group needs no FIRST, because it also recognizes a first attempt that its retry has overtaken.
+        if (!isOnce && WriteKind.mayBeRetry(command) && wasCreatedBefore(id, switchMillis, namespace)) {
+            return CompletableFuture.completedFuture(Optional.of(SUPERSEDED));
         } else if (wallClock.millis() - switchMillis > REPLY_MILLIS) {
             return null;
         }
@@ -105,6 +106,9 @@ public final class EarlierAttempts {
                 : HiddenKeys.storedReply(id);
         try {
             long number = isSequenced ? outer.number(3) : 0;
+            if (isSequenced && number < 1) {
+                return null;
+            }
             return lookUp(new Lookup(namespace.name(), switchMillis, SpentIds.rowOf(row)), number);
         } catch (CommandError _) {
             // The command reports its invalid number.
@@ -132,8 +136,10 @@ public final class EarlierAttempts {
         return group == null ? null : queries.plan().namespaceOf(group);
     }
 
+    /// Returns no bytes unless the command is a `KV.SET` or `KV.DEL` with an id.
     private static byte[] idOptionOf(Request write) {
-        return IntStream.range(write.is(0, "KV.SET") ? 3 : 2, write.size() - 1)
+        int firstOption = write.is(0, "KV.SET") ? 3 : write.is(0, "KV.DEL") ? 2 : write.size();
+        return IntStream.range(firstOption, write.size() - 1)
                 .filter(index -> write.is(index, "ID"))
                 .mapToObj(index -> write.bytesAt(index + 1))
                 .findFirst()
@@ -156,7 +162,7 @@ public final class EarlierAttempts {
     private @Nullable CompletableFuture<Optional<Reply.Failure>> lookUp(Lookup lookup, long number) {
         Long cached = spentNumbers.get(lookup);
         if (cached != null) {
-            return cached < number ? null : CompletableFuture.completedFuture(SUPERSEDED);
+            return cached < number ? null : CompletableFuture.completedFuture(Optional.of(SUPERSEDED));
         }
         Key home = SpentIds.homeOf(lookup.namespace(), lookup.row());
         GroupId group = queries == null ? null : queries.plan().groupOf(home);
@@ -177,7 +183,7 @@ public final class EarlierAttempts {
                     if (number > 0) {
                         remember(lookup, spent);
                     }
-                    return spent < number ? Optional.empty() : SUPERSEDED;
+                    return spent < number ? Optional.empty() : Optional.of(SUPERSEDED);
                 });
     }
 

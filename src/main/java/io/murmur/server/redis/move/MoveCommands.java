@@ -93,6 +93,10 @@ public record MoveCommands(
     /// Handles `CHANGES run ticket page hold-millis writes-per-second`. The reply has the names, and flags for the last
     /// page and for new fencing tokens.
     private void changes(Call call) {
+        if (!services.hasDiskRoom().getAsBoolean()) {
+            // A replica stores what others have accepted, so the copy would use up its reserve.
+            throw new CommandError("DISKFULL", "the disk of a node is full; murmur status names it");
+        }
         Request request = call.request();
         ChangedKeys.Page page = services.changes().take(request.number(3), request.number(4));
         if (page == null) {

@@ -5,12 +5,18 @@ import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.Safeguards;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /// The parts of a node that a move of keys needs.
 ///
 /// @param leaderless executes operations on leaderless replicas, even if the key's namespace has groups
 
-public record MoveServices(CommandGate gate, ChangedKeys changes, ClientOperations leaderless, LocalGroups groups) {
+public record MoveServices(
+        CommandGate gate,
+        ChangedKeys changes,
+        ClientOperations leaderless,
+        LocalGroups groups,
+        BooleanSupplier hasDiskRoom) {
 
     /// This node's replicas of Raft groups.
     @FunctionalInterface

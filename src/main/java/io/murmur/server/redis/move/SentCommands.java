@@ -1,9 +1,12 @@
 package io.murmur.server.redis.move;
 
 import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.engine.WriteKind;
+import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
+import io.murmur.resp.CommandTable;
 import io.murmur.resp.CommandTrait;
 import io.murmur.resp.KeyPositions;
 import io.murmur.resp.Reply;
@@ -19,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,42 +37,63 @@ public final class SentCommands {
     private static final int CONDITION_SIZE_MIN = 4;
 
     private final NamespaceSource namespaces;
+    private final CommandTable table;
     private final LongSupplier nanoClock;
     private final long startNanos;
     private final Set<Use> uses = ConcurrentHashMap.newKeySet();
 
-    public SentCommands(NamespaceSource namespaces, LongSupplier nanoClock) {
+    public SentCommands(NamespaceSource namespaces, CommandTable table, LongSupplier nanoClock) {
+        this.table = table;
         this.namespaces = namespaces;
         this.nanoClock = nanoClock;
         this.startNanos = nanoClock.getAsLong();
     }
 
     public void record(CommandFacts facts, Request request, Session session) {
-        KeyPositions keys = facts.keys();
-        boolean hasOneKey = keys.last() == keys.first() && !keys.areMovable();
-        boolean isServed = facts.state() == CommandState.SERVED;
-        // Most commands end here, before anything is allocated.
-        if (!keys.hasKeys()
-                || (hasOneKey
-                        && isServed
-                        && session.transaction() == null
-                        && (request.size() < CONDITION_SIZE_MIN
-                                || !(decides(facts, request) || choosesQuorum(facts, request))))) {
-            return;
-        }
-        List<Key> named = CommandKeys.ofRefused(facts, request, 0);
-        if (!named.isEmpty()) {
-            Set<CommandTrait> traits = traitsOf(facts, request, named, session.transaction());
-            Use use = new Use(namespaces.of(named.getFirst()).name(), facts.name(), traits);
-            if (!traits.isEmpty() && !uses.contains(use)) {
-                uses.add(use);
+        if (!facts.keys().hasKeys()) {
+            recordWrapper(facts, request);
+        } else if (session.transaction() != null || !isPlain(facts, request)) {
+            List<Key> keys = CommandKeys.ofRefused(facts, request, 0);
+            if (!keys.isEmpty()) {
+                add(keys.getFirst(), facts, traitsOf(facts, request, keys, session.transaction()));
             }
+        }
+    }
+
+    /// Returns whether a command has no trait outside a transaction. That is true of most, and allocates nothing.
+    private static boolean isPlain(CommandFacts facts, Request request) {
+        KeyPositions keys = facts.keys();
+        return keys.last() == keys.first()
+                && !keys.areMovable()
+                && facts.state() == CommandState.SERVED
+                && (request.size() < CONDITION_SIZE_MIN
+                        ? !changesDatabase(facts, request)
+                        : !decides(facts, request) && !choosesQuorum(facts, request));
+    }
+
+    /// The wrapped command is recorded by itself.
+    private void recordWrapper(CommandFacts facts, Request request) {
+        if (facts.name().equals("KV.ONCE") || facts.name().equals(LockCommands.FENCE)) {
+            Request command = WriteKind.unwrap(request);
+            CommandFacts wrapped = CommandGate.factsOf(table, command);
+            List<Key> keys = wrapped == null ? List.of() : CommandKeys.ofRefused(wrapped, command, 0);
+            if (!keys.isEmpty()) {
+                add(keys.getFirst(), facts, EnumSet.of(CommandTrait.NEEDS_GROUP));
+            }
+        }
+    }
+
+    private void add(Key key, CommandFacts facts, Set<CommandTrait> traits) {
+        Use use = new Use(namespaces.of(key).name(), facts.name(), traits);
+        // Unlike `add`, `contains` takes no lock.
+        if (!traits.isEmpty() && !uses.contains(use)) {
+            uses.add(use);
         }
     }
 
     private static Set<CommandTrait> traitsOf(
             CommandFacts facts, Request request, List<Key> keys, @Nullable Transaction transaction) {
-        Key first = firstKeyOf(transaction).orElse(keys.getFirst());
+        Key first = previousKeyOf(transaction).orElse(keys.getFirst());
         Set<CommandTrait> traits = EnumSet.noneOf(CommandTrait.class);
         for (CommandTrait trait : CommandTrait.values()) {
             boolean hasTrait = switch (trait) {
@@ -77,8 +102,9 @@ public final class SentCommands {
                 case CHOOSES_QUORUM -> choosesQuorum(facts, request);
                 case SEVERAL_KEYS -> keys.size() > 1 && keys.stream().anyMatch(key -> !key.equals(keys.getFirst()));
                 case SEVERAL_SLOTS ->
-                    (keys.size() > 1 || transaction != null)
-                            && keys.stream().anyMatch(key -> key.slot() != first.slot());
+                    changesDatabase(facts, request)
+                            || ((keys.size() > 1 || transaction != null)
+                                    && keys.stream().anyMatch(key -> key.slot() != first.slot()));
                 case IN_TRANSACTION -> transaction != null || facts.name().equals("WATCH");
             };
             if (hasTrait) {
@@ -88,15 +114,21 @@ public final class SentCommands {
         return traits;
     }
 
-    private static Optional<Key> firstKeyOf(@Nullable Transaction transaction) {
-        return transaction == null || transaction.commands().isEmpty()
-                ? Optional.empty()
-                : CommandKeys.ofRefused(
-                                transaction.commands().getFirst().facts(),
-                                transaction.commands().getFirst().request(),
-                                0)
-                        .stream()
-                        .findFirst();
+    /// Comparing with the previous command finds a change of slot, and looks at each command only once more.
+    private static Optional<Key> previousKeyOf(@Nullable Transaction transaction) {
+        if (transaction == null || transaction.commands().isEmpty()) {
+            return Optional.empty();
+        }
+        Transaction.Queued previous = transaction.commands().getLast();
+        return CommandKeys.ofRefused(previous.facts(), previous.request(), 0).stream()
+                .findFirst();
+    }
+
+    /// The keys of another database are in other slots.
+    private static boolean changesDatabase(CommandFacts facts, Request request) {
+        return facts.name().equals("MOVE")
+                || (facts.name().equals("COPY")
+                        && IntStream.range(3, request.size()).anyMatch(index -> request.is(index, "DB")));
     }
 
     private static boolean decides(CommandFacts facts, Request request) {
