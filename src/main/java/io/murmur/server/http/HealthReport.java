@@ -165,7 +165,8 @@ final class HealthReport {
 
     private String advice() {
         if (areAllStopsPlanned()) {
-            return "Start " + Texts.joinWithAnd(unreachableNodes()) + " again before you stop another node.";
+            return "Start " + Texts.joinWithAnd(unreachableNodes())
+                    + " again before you stop another node. bin/murmur status --can-restart shows when that is safe.";
         }
         if (!unreachableNodes().isEmpty()) {
             return "Check whether " + Texts.joinWithAnd(unreachableNodes())

@@ -187,12 +187,15 @@ final class StatusTextTest {
         assertEquals(
                 List.of(
                         "namespace default has refused EVAL and LPOP, most recently 3 s ago, and programs may hide"
-                                + " these errors. Either keep these keys in a namespace with protocol = raft, or accept"
-                                + " that two clients can both win and run murmur plan namespace default"
-                                + " conditions=best-effort, and then murmur plan commit",
+                            + " these errors. Either keep these keys in a namespace with protocol = raft, or accept"
+                            + " that two clients can both win and run murmur plan namespace default"
+                            + " conditions=best-effort, and then murmur plan commit. To move the whole namespace, run"
+                            + " murmur plan namespace default protocol=raft together=on, and then murmur plan commit"
+                            + " --move-keys",
                         "namespace default has refused SMOVE, most recently 8 s ago, and programs may hide these"
                                 + " errors. Keep all keys of these commands in one namespace with protocol = raft and"
-                                + " together = on"),
+                                + " together = on. To move the whole namespace, run murmur plan namespace default"
+                                + " protocol=raft together=on, and then murmur plan commit --move-keys"),
                 Warnings.of(picture));
         assertEquals(List.of(), Warnings.ofNodes(picture), "refusals do not prevent a restart");
         assertTrue(picture.isHealthy());

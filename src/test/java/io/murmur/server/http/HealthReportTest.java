@@ -211,7 +211,9 @@ final class HealthReportTest {
         view.hearOfRefused(new RefusedCommand("jobs", "BLPOP", Remedy.RAFT, 1, 4_000));
         assertEquals(
                 List.of("namespace jobs has refused BLPOP and XADD, most recently 4 s ago, and programs may hide these"
-                        + " errors. Keep these keys in a namespace with protocol = raft"),
+                    + " errors. Keep these keys in a namespace with protocol = raft. To move the whole namespace, run"
+                    + " murmur plan namespace jobs protocol=raft together=on, and then murmur plan commit"
+                    + " --move-keys"),
                 expect("warning", "Needs attention: see the warnings; the cluster can lose one node.")
                         .warnings());
     }

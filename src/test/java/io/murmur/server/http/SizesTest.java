@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 final class SizesTest {
 
     private static final long MIB = 1 << 20;
-    private static final String ADVICE = "; delete keys, or raise its size-max with a plan";
+    private static final String ADVICE =
+            "; delete keys, or raise the limit: run murmur plan %s size-max=SIZE, and then murmur plan commit";
 
     private final FakeNodeView view = new FakeNodeView(0);
     private final FakeCapacities capacities = new FakeCapacities();
@@ -46,7 +47,8 @@ final class SizesTest {
         assertEquals(List.of(), health().warnings());
         fill("jobs", 1, 1, Room.FREE);
         assertEquals(
-                List.of("namespace jobs will soon refuse writes: it has 8.0 MiB of 10.0 MiB" + ADVICE),
+                List.of("namespace jobs will soon refuse writes: it has 8.0 MiB of 10.0 MiB"
+                        + ADVICE.formatted("namespace jobs")),
                 health().warnings());
     }
 
@@ -55,7 +57,7 @@ final class SizesTest {
         fill("cache", 0, 100 * MIB, Room.HEADROOM);
         assertEquals(
                 List.of("namespace cache is full and refuses writes: it has 100 MiB of 100 MiB, and no key may be"
-                        + " evicted" + ADVICE),
+                        + " evicted" + ADVICE.formatted("namespace cache")),
                 health().warnings());
     }
 
@@ -64,7 +66,7 @@ final class SizesTest {
         fill("uploads", 3, 45 * MIB, Room.FREE);
         assertEquals(
                 List.of("database 3 will soon refuse writes: it has 45.0 MiB of 50.0 MiB, mostly in keys that it may"
-                        + " not evict" + ADVICE),
+                        + " not evict" + ADVICE.formatted("database 3")),
                 health().warnings());
     }
 
@@ -73,7 +75,7 @@ final class SizesTest {
         fill("uploads", 3, 50 * MIB, Room.NONE);
         assertEquals(
                 List.of("database 3 is full and refuses writes: it has 50.0 MiB of 50.0 MiB, and no key may be evicted"
-                        + ADVICE),
+                        + ADVICE.formatted("database 3")),
                 health().warnings());
     }
 

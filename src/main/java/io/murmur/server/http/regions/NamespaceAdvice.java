@@ -99,19 +99,20 @@ final class NamespaceAdvice {
                             + " Let the cluster choose.",
                     PlanCommands.of("namespace", namespace.name(), "leaders=[]")));
         } else if (nodes.size() == facts.nodes().size()) {
+            String best = bestLeaderFor(clients);
+            boolean canPrefer = isFaster(ledFrom(best), agreed, clients);
             advice.add(gains.advise(
                     "placement",
                     "Other leaders would be faster. The cluster moves them once that has been so for"
-                            + " murmur.placement.minimum-stay. If it does not, set murmur.placement.automatic = on.",
-                    List.of()));
+                            + " murmur.placement.minimum-stay. If it does not, set murmur.placement.automatic = on."
+                            + (canPrefer ? " You can also choose the leaders yourself." : ""),
+                    canPrefer ? PlanCommands.of("namespace", namespace.name(), "leaders=" + best) : List.of()));
         }
     }
 
     /// Recommends a leader for these clients, and returns true, if it beats both the current and the automatic choice.
     private boolean adviseLeadersNear(List<String> clients, Scenario automatic) {
-        String best = nodes.stream()
-                .min(Comparator.comparingDouble(node -> totalWait(ledFrom(node), clients)))
-                .orElseThrow();
+        String best = bestLeaderFor(clients);
         Scenario proposed = ledFrom(best);
         if (!isFaster(proposed, automatic, clients) || !isFaster(proposed, agreed, clients)) {
             return false;
@@ -123,6 +124,12 @@ final class NamespaceAdvice {
                                 + " leaders that suit them.",
                         PlanCommands.of("namespace", namespace.name(), "leaders=" + best)));
         return true;
+    }
+
+    private String bestLeaderFor(List<String> clients) {
+        return nodes.stream()
+                .min(Comparator.comparingDouble(node -> totalWait(ledFrom(node), clients)))
+                .orElseThrow();
     }
 
     /// Returns the nodes whose clients use this namespace, or all nodes if that is not known.

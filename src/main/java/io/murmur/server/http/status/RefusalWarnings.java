@@ -44,13 +44,15 @@ public final class RefusalWarnings {
     }
 
     private static String advice(String needs, String namespace) {
+        String move = ". To move the whole namespace, run murmur plan namespace " + namespace
+                + " protocol=raft together=on, and then murmur plan commit --move-keys";
         if (needs.equals(Remedy.CONDITIONS.word())) {
             return "Either keep these keys in a namespace with protocol = raft, or accept that two clients can both"
                     + " win and run murmur plan namespace " + namespace
-                    + " conditions=best-effort, and then murmur plan commit";
+                    + " conditions=best-effort, and then murmur plan commit" + move;
         }
         return needs.equals(Remedy.RAFT.word())
-                ? "Keep these keys in a namespace with protocol = raft"
-                : "Keep all keys of these commands in one namespace with protocol = raft and together = on";
+                ? "Keep these keys in a namespace with protocol = raft" + move
+                : "Keep all keys of these commands in one namespace with protocol = raft and together = on" + move;
     }
 }

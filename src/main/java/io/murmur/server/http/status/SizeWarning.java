@@ -31,7 +31,9 @@ public record SizeWarning(String topic, String text) {
                 ? " is full and refuses writes: " + usage + (evicts ? ", and no key may be evicted" : "")
                 : " will soon refuse writes: " + usage + (evicts ? ", mostly in keys that it may not evict" : "");
         warnings.add(new SizeWarning(
-                subject + " " + limit.state(), subject + problem + "; delete keys, or raise its size-max with a plan"));
+                subject + " " + limit.state(),
+                subject + problem + "; delete keys, or raise the limit: run murmur plan " + subject
+                        + " size-max=SIZE, and then murmur plan commit"));
     }
 
     /// Returns the warning about the tombstones of a node, or null if it has few.

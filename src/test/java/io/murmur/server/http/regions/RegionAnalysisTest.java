@@ -205,7 +205,12 @@ final class RegionAnalysisTest {
 
     @Test
     void saysThatAnAutomaticPlacementIsPending() {
-        assertEquals(List.of("placement", "local-reads"), kinds(analyse(raft(led(OREGON_FIRST, "or")))));
+        RegionsDocument regions = analyse(raft(led(OREGON_FIRST, "or")));
+
+        assertEquals(List.of("placement", "local-reads"), kinds(regions));
+        assertEquals(
+                List.of("bin/murmur plan namespace orders leaders=oh", "bin/murmur plan commit"),
+                advice(regions, "placement").commands());
     }
 
     @Test
