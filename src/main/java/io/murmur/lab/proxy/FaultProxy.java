@@ -18,11 +18,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A TCP proxy between the nodes of a local cluster that delays or drops their messages. It listens on the ports that
 /// the nodes advertise, and forwards to the ports on which they really listen. Nodes are identified by their index,
 /// counted from 0. Thread-safe.
 public final class FaultProxy implements AutoCloseable {
+
+    /// The rate of a link whose bandwidth is not limited.
+    public static final long UNLIMITED = Long.MAX_VALUE;
 
     /// The ports of one node.
     ///
@@ -47,6 +51,8 @@ public final class FaultProxy implements AutoCloseable {
     /// The quality of each direction of each link, as a matrix with the sender as the row and the receiver as the
     /// column.
     private final AtomicReferenceArray<LinkQuality> linkQualities;
+    /// The bandwidth of each direction of each link, in the same order.
+    private final List<Bottleneck> bottlenecks;
     private final Map<Integer, List<Listener>> listeners = new TreeMap<>();
     private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
     private final DelayError delayError = new DelayError();
@@ -59,6 +65,9 @@ public final class FaultProxy implements AutoCloseable {
         this.linkQualities =
                 new AtomicReferenceArray<>(Collections.nCopies(routes.size() * routes.size(), LinkQuality.PERFECT)
                         .toArray(LinkQuality[]::new));
+        this.bottlenecks = Stream.generate(() -> new Bottleneck(System.nanoTime()))
+                .limit(linkQualities.length())
+                .toList();
     }
 
     public Route routeOf(int node) {
@@ -126,6 +135,26 @@ public final class FaultProxy implements AutoCloseable {
     public void setQuality(int one, int other, LinkQuality quality) {
         linkQualities.set(one * routes.size() + other, quality);
         linkQualities.set(other * routes.size() + one, quality);
+    }
+
+    /// Returns the bandwidth of a link in bytes per second, or [#UNLIMITED].
+    public long rate(int from, int to) {
+        return bottleneck(from, to).rate();
+    }
+
+    /// Sets the bandwidth of each direction of the link between two nodes.
+    public void setRate(int one, int other, long bytesPerSecond) {
+        bottleneck(one, other).setRate(bytesPerSecond);
+        bottleneck(other, one).setRate(bytesPerSecond);
+    }
+
+    /// Sets the bandwidth of each direction of all links.
+    public void setRate(long bytesPerSecond) {
+        bottlenecks.forEach(link -> link.setRate(bytesPerSecond));
+    }
+
+    Bottleneck bottleneck(int from, int to) {
+        return bottlenecks.get(from * routes.size() + to);
     }
 
     /// Cuts or connects all links of a node.

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
 /// Forwards one connection from the node that opened it (the source) to another node (the target), with one thread
@@ -17,6 +18,10 @@ import java.util.random.RandomGenerator;
 /// tolerate that, and no message sent during the cut arrives later. Messages pass without delay while the source is
 /// unknown, which is only before its first heartbeat.
 final class Relay {
+
+    /// The longest queue of a link with limited bandwidth. Beyond it, the relay stops reading, so that the sender
+    /// blocks as it would on a full TCP window.
+    private static final long QUEUE_NANOS_MAX = 2_000_000_000;
 
     private final FaultProxy proxy;
     private final Framing framing;
@@ -73,10 +78,22 @@ final class Relay {
         if (quality.isCut()) {
             return;
         }
+        long queuedNanos = occupyLink(isFromSource, message.length);
         if (frame != null && sender != Senders.UNKNOWN) {
-            proxy.report(new Transit(sender, targetNode, message.length, frame.kinds()));
+            proxy.report(new Transit(sender, targetNode, message.length, frame.kinds(), queuedNanos));
         }
-        delayLine.send(message, quality.delayNanos(message.length, random));
+        delayLine.send(message, queuedNanos + quality.delayNanos(message.length, random));
+        LockSupport.parkNanos(queuedNanos - QUEUE_NANOS_MAX);
+    }
+
+    private long occupyLink(boolean isFromSource, int bytes) {
+        int knownSource = sourceNode;
+        if (knownSource == Senders.UNKNOWN) {
+            return 0;
+        }
+        Bottleneck link =
+                isFromSource ? proxy.bottleneck(knownSource, targetNode) : proxy.bottleneck(targetNode, knownSource);
+        return link.occupy(bytes, System.nanoTime());
     }
 
     private LinkQuality quality(boolean isFromSource) {

@@ -7,7 +7,8 @@ import java.util.List;
 ///
 /// @param bytes the size of the frame on the wire, without TCP and IP headers
 /// @param kinds the kinds of the messages in the frame
-public record Transit(int from, int to, int bytes, List<MessageKind> kinds) {
+/// @param queuedNanos how long the link needs to send this frame and those before it; 0 without a limit
+public record Transit(int from, int to, int bytes, List<MessageKind> kinds, long queuedNanos) {
 
     public Transit {
         kinds = List.copyOf(kinds);

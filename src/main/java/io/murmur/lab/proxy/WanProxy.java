@@ -22,7 +22,6 @@ import java.util.function.Supplier;
 public final class WanProxy implements AutoCloseable {
 
     private static final int READ_BYTES = 16 * 1024;
-    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     /// How far ahead of its rate a link accepts bytes, like the buffer of a router.
     private static final long BUFFER_NANOS = 20_000_000;
@@ -34,11 +33,8 @@ public final class WanProxy implements AutoCloseable {
     private final AtomicInteger nextTarget = new AtomicInteger();
     private final LongAdder bytes = new LongAdder();
     private final long delayNanos;
-    private volatile long bytesPerSecond = Long.MAX_VALUE;
+    private final Bottleneck inbound = new Bottleneck(System.nanoTime());
     private volatile boolean isCut;
-
-    /// When the link has sent all bytes that it has accepted for the region.
-    private long busyUntilNanos = System.nanoTime();
 
     /// Starts to listen.
     ///
@@ -83,7 +79,7 @@ public final class WanProxy implements AutoCloseable {
 
     /// Limits the rate into the region, for all connections together.
     public void setRate(long newBytesPerSecond) {
-        bytesPerSecond = newBytesPerSecond;
+        inbound.setRate(newBytesPerSecond);
     }
 
     /// Cuts or restores the link. Both end all connections. During a cut, new connections get no answer.
@@ -153,7 +149,7 @@ public final class WanProxy implements AutoCloseable {
                 if (isCut) {
                     continue;
                 }
-                long queuedNanos = isLimited ? occupy(count) : 0;
+                long queuedNanos = isLimited ? inbound.occupy(count, System.nanoTime()) : 0;
                 bytes.add(count);
                 line.send(Arrays.copyOf(buffer, count), delayNanos + queuedNanos);
                 LockSupport.parkNanos(queuedNanos - BUFFER_NANOS);
@@ -166,13 +162,6 @@ public final class WanProxy implements AutoCloseable {
             LockSupport.parkNanos(BUFFER_NANOS);
         }
         line.closeAfter(delayNanos);
-    }
-
-    /// Returns how long it takes until the link has sent `count` more bytes.
-    private synchronized long occupy(int count) {
-        long nanos = System.nanoTime();
-        busyUntilNanos = nanos + Math.max(0, busyUntilNanos - nanos) + count * NANOS_PER_SECOND / bytesPerSecond;
-        return busyUntilNanos - nanos;
     }
 
     private void close(Socket socket) {

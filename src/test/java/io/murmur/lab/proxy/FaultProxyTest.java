@@ -137,7 +137,18 @@ final class FaultProxyTest {
         assertPasses(connect(), frameOf(1, linkPort(1)));
         int bytes = frameOf(0, 1).length;
         List<MessageKind> kinds = List.of(MessageKind.LINK_OFFERED);
-        assertEquals(List.of(new Transit(0, CALLEE, bytes, kinds), new Transit(1, CALLEE, bytes, kinds)), seen);
+        assertEquals(List.of(new Transit(0, CALLEE, bytes, kinds, 0), new Transit(1, CALLEE, bytes, kinds, 0)), seen);
+    }
+
+    @Test
+    void limitsBandwidthOfOneLinkOnly() throws IOException {
+        int bytes = frameOf(0, 1).length;
+        proxy.setRate(0, CALLEE, 1_000L * bytes);
+        assertPasses(connect(), frameOf(0, linkPort(0)));
+        assertPasses(connect(), frameOf(1, linkPort(1)));
+        // The idle link needs 1 ms for the frame. This time is computed, and not measured.
+        assertEquals(
+                List.of(1_000_000L, 0L), seen.stream().map(Transit::queuedNanos).toList());
     }
 
     /// Otherwise Pekko Cluster would keep gossiping over a link that is cut.
