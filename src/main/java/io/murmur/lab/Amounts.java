@@ -15,6 +15,8 @@ public final class Amounts {
     private static final int VALUE_BYTES_MIN = 16;
     private static final int VALUE_BYTES_MAX = 256 << 10;
 
+    private static final Map<String, Double> BITS_PER_UNIT = Map.of("mbit", 1e6, "gbit", 1e9);
+
     private Amounts() {}
 
     /// Parses a round-trip time or a jitter, and returns it in milliseconds.
@@ -33,6 +35,23 @@ public final class Amounts {
         double bytes = parse(text, BYTES_PER_UNIT);
         boolean isValid = bytes >= VALUE_BYTES_MIN && bytes <= VALUE_BYTES_MAX;
         return (int) require(isValid, bytes, text, "a size from 16 bytes to 256KiB, such as 100 or 4KiB");
+    }
+
+    /// Parses a bandwidth. Units such as `MB` are refused, because they could mean bits or bytes.
+    public static long bitsPerSecond(String text) {
+        double bits = parse(text.replaceFirst("/s$", ""), BITS_PER_UNIT);
+        return Math.round(
+                require(bits >= 1e6 && bits <= 1e10, bits, text, "a rate from 1Mbit to 10Gbit, such as 10Mbit"));
+    }
+
+    /// Parses the error of a clock. It must stay below the default of `murmur.membership.clock-guard`.
+    public static long clockErrorMillis(String text) {
+        double millis = parse(text, Map.of("ms", 1.0, "s", 1e3));
+        return Math.round(require(
+                millis >= 50 && millis <= 450,
+                millis,
+                text,
+                "a time from 50ms to 450ms, such as 300ms. A node whose clock is off by 500ms executes no writes"));
     }
 
     /// Parses a number followed by one of the units, and multiplies it by the unit's factor. Returns NaN for any

@@ -90,8 +90,7 @@ final class FaultScenario {
             protocols.forEach(protocol ->
                     loads.put(protocol, new SteadyLoad(testbed, sharedItems(protocol), startNanos, executor)));
             Pause.millis(BEFORE_FAULT_MILLIS);
-            int victim = Leaders.find(testbed, Protocol.RAFT)
-                    .of(sharedItems(Protocol.RAFT).getFirst().key());
+            int victim = testbed.raftLeader();
             long faultStartNanos = isKill ? kill(victim) : isolate(victim);
             Pause.until(faultStartNanos + TimeUnit.MILLISECONDS.toNanos(faultMillis));
             loads.forEach((protocol, load) -> load.switchTo(items(protocol, "-after")));
@@ -126,7 +125,7 @@ final class FaultScenario {
     private int countDifferingKeys(Protocol protocol) throws InterruptedException {
         int count = 0;
         for (Item item : sharedItems(protocol)) {
-            count += isEqualEverywhere(item) ? 0 : 1;
+            count += testbed.isEqualEverywhere(item) ? 0 : 1;
         }
         return count;
     }
@@ -227,7 +226,7 @@ final class FaultScenario {
         long convergenceNanos = 0;
         for (Item item : sharedItems(protocol)) {
             boolean hasDiffered = false;
-            while (!isEqualEverywhere(item)) {
+            while (!testbed.isEqualEverywhere(item)) {
                 if (isOverdue()) {
                     return OptionalLong.empty();
                 }
@@ -238,22 +237,6 @@ final class FaultScenario {
             convergenceNanos = hasDiffered || convergenceNanos == 0 ? System.nanoTime() - fromNanos : convergenceNanos;
         }
         return OptionalLong.of(convergenceNanos);
-    }
-
-    private boolean isEqualEverywhere(Item item) throws InterruptedException {
-        try {
-            for (String key : item.keys()) {
-                List<List<String>> values = Parallel.times(
-                        testbed.network().size(),
-                        node -> testbed.inspector().replica(node, key).values());
-                if (values.stream().distinct().count() > 1) {
-                    return false;
-                }
-            }
-            return true;
-        } catch (IOException catchingUp) {
-            return false;
-        }
     }
 
     /// Collects the history of a protocol, and adds a final read of each key through the node that was cut off or

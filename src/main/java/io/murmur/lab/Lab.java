@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /// protocol.
 ///
 /// @param isLatencyOnly whether to leave out the measurements under load and the faults
+/// @param experiments the optional steps, which run last
 /// @param command the command-line arguments, which the report shows
 public record Lab(
         Network network,
@@ -25,6 +26,7 @@ public record Lab(
         Need need,
         Durations durations,
         boolean isLatencyOnly,
+        List<Experiment> experiments,
         List<String> command) {
 
     /// The CPU usage at or above which the result notes that this machine limited the throughput.
@@ -46,10 +48,11 @@ public record Lab(
     }
 
     public int stepCount() {
-        // One step for starting the nodes, then the measurements, then the faults.
+        // One step for starting the nodes, then the measurements, the faults and the experiments.
         return 1
                 + Measurements.stepCount(protocols, isLatencyOnly)
-                + faultKinds().size() * FaultScenario.STEPS;
+                + faultKinds().size() * FaultScenario.STEPS
+                + experiments.size();
     }
 
     /// Starts the nodes, runs all steps, and kills the nodes.
@@ -60,12 +63,21 @@ public record Lab(
             throws IOException, InterruptedException {
         try (Testbed testbed = new Testbed(directory, network, mix, program, environment)) {
             progress.beginStep("starting " + network.size() + " nodes");
+            for (Experiment experiment : experiments) {
+                testbed.addSettings(experiment.settings());
+            }
             testbed.start();
             Measurements.Results measured =
                     new Measurements(testbed, protocols, durations, progress).run(isLatencyOnly);
             List<LabResult.Fault> faults = new ArrayList<>();
             for (String kind : faultKinds()) {
                 faults.add(new FaultScenario(testbed, protocols, kind).run(durations.faultMillis(), progress));
+            }
+            List<TradeOff> tradeOffs = new ArrayList<>();
+            for (Experiment experiment : experiments) {
+                progress.beginStep(experiment.activity());
+                tradeOffs.add(experiment.run(testbed, protocols));
+                testbed.requireRunning();
             }
             String fileSystem = Files.getFileStore(directory).type();
             return new LabResult(
@@ -79,6 +91,7 @@ public record Lab(
                     measured.protocols(),
                     measured.localReads(),
                     faults,
+                    tradeOffs,
                     new Advisor(network, measured.protocols(), faults).recommend(need),
                     notes(measured, fileSystem));
         }
@@ -133,7 +146,7 @@ public record Lab(
                     "Some commands of " + failingProtocols + " failed at full load. They do not count as throughput.");
         }
         if (isLatencyOnly) {
-            notes.add("Only latency was measured, so the recommendation does not consider faults.");
+            notes.add("The recommendation rests only on latency, and does not consider faults.");
         } else if (mix.readPercent() == 100 || mix.readPercent() == 0) {
             notes.add("Your mix does not both read and write, so the throughput test cannot find stale reads. The"
                     + " latency test and the faults use both.");

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param at when the run ended, in ISO 8601
 /// @param proxyErrorMillis the mean time by which the simulated round trips were too long while latency was measured
 /// @param localReads the reads of `raft` that need no other node; empty if `raft` was not measured
+/// @param tradeOffs the results of the optional experiments
 /// @param notes caveats about the measurements
 public record LabResult(
         int format,
@@ -24,6 +25,7 @@ public record LabResult(
         List<OfProtocol> protocols,
         List<LocalRead> localReads,
         List<Fault> faults,
+        List<TradeOff> tradeOffs,
         Recommendation recommendation,
         List<String> notes) {
 
@@ -207,7 +209,8 @@ public record LabResult(
     /// Returns whether all protocols kept their guarantees.
     public boolean isPassed() {
         return faults.stream()
-                .flatMap(fault -> fault.protocols().stream())
-                .allMatch(underFault -> underFault.check().passed());
+                        .flatMap(fault -> fault.protocols().stream())
+                        .allMatch(underFault -> underFault.check().passed())
+                && tradeOffs.stream().allMatch(TradeOff::passed);
     }
 }

@@ -30,6 +30,7 @@ public final class LabText {
                                 text.formatLocalReads(),
                                 text.formatCosts()),
                         result.faults().stream().map(text::fault),
+                        result.tradeOffs().stream().map(LabText::formatTradeOff),
                         Stream.of(text.formatNotes(), text.formatRecommendation()))
                 .flatMap(parts -> parts)
                 .filter(part -> !part.isEmpty())
@@ -190,6 +191,30 @@ public final class LabText {
 
     private static String locked(LabResult.Locked locked) {
         return (locked.untilRestart() ? "BLOCKED until the restart, " : "usable after ") + seconds(locked.seconds());
+    }
+
+    static String formatTradeOff(TradeOff tradeOff) {
+        TextTable table = new TextTable();
+        table.row(Stream.concat(Stream.of(""), tradeOff.columns().stream().map(TradeOff.Column::heading))
+                .toList());
+        for (TradeOff.Row row : tradeOff.rows()) {
+            Stream<String> cells = tradeOff.columns().stream()
+                    .map(column -> formatFigure(row.figures().get(column.name()), column.unit()));
+            table.row(Stream.concat(Stream.of(row.subject()), cells).toList());
+        }
+        return tradeOff.title() + " (--" + tradeOff.kind() + ")\n" + tradeOff.setup() + "\n" + table.text()
+                + (tradeOff.passed() ? "" : "FAILED: a guarantee was broken.\n");
+    }
+
+    private static String formatFigure(@Nullable Double value, TradeOff.Unit unit) {
+        if (value == null) {
+            return NONE;
+        }
+        return switch (unit) {
+            case COUNT -> Figures.formatExact(value);
+            case MILLIS -> Figures.formatBrief(value) + " ms";
+            case PERCENT -> percent(value);
+        };
     }
 
     private static String seconds(double seconds) {

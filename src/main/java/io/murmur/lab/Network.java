@@ -136,7 +136,7 @@ public record Network(
         return String.join(", ", links);
     }
 
-    double longestRoundTrip() {
+    public double longestRoundTrip() {
         return roundTripMillis.stream().flatMap(List::stream).reduce(0.0, Math::max);
     }
 

@@ -9,10 +9,12 @@ import io.murmur.lab.probe.Client;
 import io.murmur.lab.probe.Inspector;
 import io.murmur.lab.probe.Item;
 import io.murmur.lab.probe.Protocol;
+import io.murmur.tool.Parallel;
 import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +78,13 @@ public final class Testbed implements AutoCloseable {
         this.inspector = new Inspector(nodes);
     }
 
+    /// Appends settings to the configuration of all nodes. It must be called before [#start].
+    void addSettings(String hocon) throws IOException {
+        for (DevNode node : cluster.nodes()) {
+            Files.writeString(node.config(), hocon, StandardOpenOption.APPEND);
+        }
+    }
+
     /// Starts the nodes, and waits until they are ready.
     public void start() throws IOException, InterruptedException {
         // Delay the links from the start, so that the nodes never measure other round trips.
@@ -83,6 +92,13 @@ public final class Testbed implements AutoCloseable {
         cluster.startAll();
         awaitReady();
         preferredLeaders = inspector.preferredLeaders(0);
+    }
+
+    /// Kills a node, starts it with these additional environment variables, and waits until all nodes are ready.
+    public void restart(int node, Map<String, String> variables) throws IOException, InterruptedException {
+        cluster.kill(node);
+        cluster.start(node, variables);
+        awaitReady();
     }
 
     public void awaitReady() throws IOException, InterruptedException {
@@ -118,6 +134,27 @@ public final class Testbed implements AutoCloseable {
                         "\n  ", Objects.requireNonNull(cluster.child(node)).lastLogLines());
     }
 
+    /// Returns the node that leads the `raft` namespace.
+    public int raftLeader() throws IOException {
+        return inspector.leaders(0, Protocol.RAFT.displayName()).getFirst();
+    }
+
+    /// Returns whether all nodes have stored the same values for the keys of an item. It repairs no replica.
+    public boolean isEqualEverywhere(Item item) throws InterruptedException {
+        try {
+            for (String key : item.keys()) {
+                List<List<String>> values = Parallel.times(
+                        network.size(), node -> inspector.replica(node, key).values());
+                if (values.stream().distinct().count() > 1) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException catchingUp) {
+            return false;
+        }
+    }
+
     public LocalCluster cluster() {
         return cluster;
     }
@@ -130,7 +167,7 @@ public final class Testbed implements AutoCloseable {
         return network;
     }
 
-    Mix mix() {
+    public Mix mix() {
         return mix;
     }
 

@@ -140,6 +140,20 @@ function localReads() {
   );
 }
 
+function tradeOffCard({ kind, title, setup, columns, rows, passed }) {
+  const formats = { count, millis, percent };
+  const cells = ({ subject, figures }) => [
+    html("strong", {}, subject),
+    ...columns.map(({ name, unit }) => (name in figures ? formats[unit](figures[name]) : muted("–"))),
+  ];
+  return card(
+    [title, " ", code(`--${kind}`)],
+    setup,
+    table(["", ...columns.map(({ heading }) => `${heading}#`)], rows.map(cells)),
+    !passed && html("p", { class: "problem" }, "Failed: a guarantee was broken."),
+  );
+}
+
 function costs() {
   const highest = Math.max(...protocols.flatMap(({ locations }) => locations.map(({ cost }) => cost.messages)));
   const titles = ["commands/s#", "stale reads#", "conflicts#", "failed#", "syncs#", "bytes#", "messages#", ""];
@@ -212,6 +226,7 @@ document.querySelector("main").append(
     result.localReads.length > 0 && localReads(),
     protocols[0].locations[0].throughput && [graphs(), costs()],
     result.faults.map((fault) => faultCard(fault, network.locations)),
+    result.tradeOffs.map(tradeOffCard),
     result.notes.length > 0 &&
       card(
         "Limits of this run",

@@ -125,6 +125,12 @@ final class MainTest {
         --contention 101%               | "101%" is not a percentage
         --loss 11%                      | --loss must be from 0% to 10%
         --value-size 1MB                | "1MB" is not a size from 16 bytes to 256KiB
+        --bandwidth 10MB                | "10MB" is not a rate from 1Mbit to 10Gbit
+        --bandwidth 0.5Mbit             | "0.5Mbit" is not a rate
+        --bandwidth 1Mbit/s --value-size 64KiB | need a --bandwidth of at least 17Mbit
+        --wrong-clock 2s                | "2s" is not a time from 50ms to 450ms
+        --wrong-clock 300               | "300" is not a time
+        --client-cache --protocols paxos | --protocols must have raft
         --connections 0                 | --connections must be from 1 to 256
         --protocols raft,2pc            | --protocols has "2pc"; it takes active, passive
         --needs speed                   | it takes cache, durability, conditions, transactions

@@ -4,7 +4,9 @@ import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.lab.local.FakeTime;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.server.http.Browser;
 import io.murmur.storage.Directories;
@@ -82,13 +84,12 @@ final class LabIT {
                 "murmur.namespaces.app { protocol = ")) {
             assertTrue(text("out").contains(part), () -> text("out"));
         }
-        String page = text("murmur-lab.html");
-        int at = page.indexOf('{', page.indexOf("id=\"result\""));
-        JsonNode result = new JsonMapper().readTree(page.substring(at, page.indexOf("</script>", at)));
+        JsonNode result = resultInReport();
         assertMeasurements(result.path("protocols"));
         assertLocalReads(result.path("localReads"));
         assertPartition(result.path("faults").path(0));
         assertKill(result.path("faults").path(1));
+        assertEquals(0, result.path("tradeOffs").size());
         try (Browser browser = new Browser()) {
             browser.open(folder.resolve("murmur-lab.html").toUri().toString());
             browser.awaitText(
@@ -108,6 +109,68 @@ final class LabIT {
                             .asInt());
             assertEquals(List.of(), browser.errors());
         }
+    }
+
+    private JsonNode resultInReport() {
+        String page = text("murmur-lab.html");
+        int at = page.indexOf('{', page.indexOf("id=\"result\""));
+        return new JsonMapper().readTree(page.substring(at, page.indexOf("</script>", at)));
+    }
+
+    @Test
+    void demonstratesCacheBandwidthAndLostDisk() throws Exception {
+        Process lab = start(
+                "--profile",
+                "usa",
+                "--latency-only",
+                "--protocols",
+                "passive,raft,two-phase",
+                "--json",
+                "--client-cache",
+                "--bandwidth",
+                "2Mbit",
+                "--lose-disk");
+        assertEquals(0, lab.waitFor(), () -> text("out") + text("err"));
+        JsonNode tradeOffs = new JsonMapper().readTree(text("out")).path("tradeOffs");
+        for (JsonNode row : tradeOffs.at("/0/rows")) {
+            String read = row.path("subject").asString();
+            assertEquals(read.equals("client cache"), figure(row, "hitPercent") > 0, row::toString);
+            assertTrue(!read.equals("linearizable") || figure(row, "stalePercent") == 0, row::toString);
+        }
+        for (JsonNode row : tradeOffs.at("/1/rows")) {
+            assertTrue(figure(row, "queuedMillis") > 0, row::toString);
+        }
+        for (JsonNode row : tradeOffs.at("/2/rows")) {
+            assertTrue(figure(row, "acknowledged") > 0, row::toString);
+            assertEquals(row.path("subject").asString().equals("passive"), figure(row, "lost") > 0, row::toString);
+        }
+        assertEquals(
+                List.of(4, 3, 3),
+                tradeOffs.valueStream().map(one -> one.path("rows").size()).toList());
+        try (Browser browser = new Browser()) {
+            browser.open(folder.resolve("murmur-lab.html").toUri().toString());
+            browser.awaitText("A client cache beside local reads", "Each link carries 2 Mbit/s", "A lost disk");
+            assertEquals(List.of(), browser.errors());
+        }
+    }
+
+    @Test
+    void wrongClockLosesWritesOnlyWithLastWriter() throws Exception {
+        assumeTrue(FakeTime.find().isPresent(), "libfaketime is not installed");
+        Process lab = start("--latency-only", "--protocols", "passive", "--wrong-clock", "450ms");
+        assertEquals(0, lab.waitFor(), () -> text("out") + text("err"));
+        assertTrue(text("out").contains("A wrong clock (--wrong-clock)"), () -> text("out"));
+        JsonNode rows = resultInReport().at("/tradeOffs/0/rows");
+        assertEquals(4, rows.size());
+        for (JsonNode row : rows) {
+            String subject = row.path("subject").asString();
+            assertEquals(subject.equals("last-writer, wrong clock"), figure(row, "lost") > 0, row::toString);
+            assertEquals(subject.startsWith("siblings"), figure(row, "bothKept") > 0, row::toString);
+        }
+    }
+
+    private static double figure(JsonNode row, String name) {
+        return row.path("figures").required(name).asDouble();
     }
 
     private static JsonNode of(String protocol, JsonNode all) {

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -126,6 +127,9 @@ final class LabOptions {
                     + " minutes, or one with --quick.")
     private boolean isLatencyOnly;
 
+    @Mixin
+    private final ExperimentOptions experiments = new ExperimentOptions();
+
     record Jitter(double millis, double percent) {}
 
     static final class JitterConverter implements ITypeConverter<Jitter> {
@@ -159,7 +163,7 @@ final class LabOptions {
     }
 
     /// Applies `parser`, and reports invalid text in the way that picocli expects.
-    private static <T> T parse(String text, Function<String, T> parser) {
+    static <T> T parse(String text, Function<String, T> parser) {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException invalid) {
@@ -188,6 +192,7 @@ final class LabOptions {
                 parseChoice("--needs", need, Need.values(), Need::word),
                 isQuick ? Durations.QUICK : isLatencyOnly ? Durations.LATENCY_ONLY : Durations.FULL,
                 isLatencyOnly,
+                experiments.toExperiments(selectedProtocols, valueBytes),
                 command);
     }
 
@@ -220,13 +225,13 @@ final class LabOptions {
                         + Stream.of(choices).map(word).collect(Collectors.joining(", "))));
     }
 
-    private static void require(boolean condition, String message) throws CommandFailed {
+    static void require(boolean condition, String message) throws CommandFailed {
         if (!condition) {
             throw usageError(message);
         }
     }
 
-    private static CommandFailed usageError(String message) {
+    static CommandFailed usageError(String message) {
         return new CommandFailed(ExitCode.USAGE, message);
     }
 }

@@ -55,13 +55,19 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /// Starts a node, unless it is running or the cluster was closed.
-    public synchronized void start(int node) throws IOException {
+    public void start(int node) throws IOException {
+        start(node, Map.of());
+    }
+
+    /// Starts a node like [#start(int)], with additional environment variables for this process only.
+    public synchronized void start(int node, Map<String, String> ownVariables) throws IOException {
         if (isClosed || isAlive(node)) {
             return;
         }
         // Pass the proxy's ports as environment variables. The configuration file then also works without this
         // process.
         Map<String, String> variables = new TreeMap<>(environment);
+        variables.putAll(ownVariables);
         if (proxy != null) {
             FaultProxy.Route route = proxy.routeOf(node);
             variables.put("MURMUR_PORTS_LINKS", Integer.toString(route.links()));

@@ -7,6 +7,7 @@ import io.murmur.server.http.status.Explanation;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.StatusJson;
+import io.murmur.server.http.status.TransactionsDocument;
 import io.murmur.tool.Address;
 import io.murmur.tool.NodeHttp;
 import io.murmur.tool.Pause;
@@ -19,6 +20,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -167,6 +169,11 @@ public final class Inspector implements AutoCloseable {
                 .sum();
     }
 
+    /// Returns the time of the node's own clock, which may differ from the time on which the cluster agrees.
+    public Instant localTime(int node) throws IOException, InterruptedException {
+        return Instant.parse(StatusJson.readOutages(get(node, "/cuts")).at());
+    }
+
     public PlanDocument plan(int node) throws IOException, InterruptedException {
         return StatusJson.readPlan(get(node, "/plan"));
     }
@@ -175,10 +182,21 @@ public final class Inspector implements AutoCloseable {
     ///
     /// @throws IOException if the cluster has another draft or plan, or if this plan fails
     public void runPlan(int node, String action, List<List<String>> changes) throws IOException, InterruptedException {
+        commitPlan(node, action, changes);
+        awaitPlan(node);
+    }
+
+    /// Fails if the cluster has a draft or a running plan.
+    public void requireNoPlan(int node) throws IOException, InterruptedException {
         PlanDocument plan = plan(node);
         if (plan.draft() != null || plan.running() != null) {
             throw new IOException("The cluster has a draft or a running plan. Finish it with bin/murmur plan first.");
         }
+    }
+
+    /// Starts a plan like [#runPlan], but does not wait for it.
+    void commitPlan(int node, String action, List<List<String>> changes) throws IOException, InterruptedException {
+        requireNoPlan(node);
         try {
             for (List<String> arguments : changes) {
                 executePlanAction(node, action, arguments);
@@ -190,8 +208,14 @@ public final class Inspector implements AutoCloseable {
             }
             throw refused;
         }
+    }
+
+    /// Waits until the running plan has finished.
+    ///
+    /// @throws IOException if it fails or takes too long
+    public void awaitPlan(int node) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + PLAN_TIMEOUT.toNanos();
-        plan = plan(node);
+        PlanDocument plan = plan(node);
         while (plan.running() != null && System.nanoTime() - deadline < 0) {
             Pause.millis(POLL_MILLIS);
             plan = plan(node);
@@ -207,9 +231,25 @@ public final class Inspector implements AutoCloseable {
         StringBuilder path = new StringBuilder("/plan?cluster=" + plan(node).cluster() + "&action=" + action);
         arguments.forEach(
                 argument -> path.append("&word=").append(URLEncoder.encode(argument, StandardCharsets.UTF_8)));
-        HttpRequest request = newRequest(node, path.toString())
-                .POST(HttpRequest.BodyPublishers.noBody())
-                .build();
+        post(node, path.toString());
+    }
+
+    /// Asks a node to end all blocked transactions, as `murmur transactions --resolve` does.
+    public void resolveTransactions(int node) throws IOException, InterruptedException {
+        TransactionsDocument blocked = StatusJson.readTransactions(get(node, "/transactions"));
+        // A replaced node has the name of the lost one, so only the id identifies the coordinator.
+        List<String> ids = blocked.transactions().stream()
+                .map(TransactionsDocument.Transaction::coordinatorId)
+                .distinct()
+                .toList();
+        for (String id : ids) {
+            post(node, "/transactions?cluster=" + plan(node).cluster() + "&resolve=" + id);
+        }
+    }
+
+    private void post(int node, String path) throws IOException, InterruptedException {
+        HttpRequest request =
+                newRequest(node, path).POST(HttpRequest.BodyPublishers.noBody()).build();
         var _ = requireOkBody(node, client.send(request, HttpResponse.BodyHandlers.ofByteArray()));
     }
 
