@@ -24,7 +24,7 @@ final class Advisor {
     private static final double TIE_FACTOR = 1.1;
     private static final double TIE_MILLIS = 1;
 
-    private static final String NAMESPACE = "app";
+    static final String NAMESPACE = "app";
 
     private final Network network;
     private final List<LabResult.OfProtocol> measurements;

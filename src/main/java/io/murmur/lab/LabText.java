@@ -236,6 +236,10 @@ public final class LabText {
         }
         text.append("Placement:\n");
         advice.placement().reasons().forEach(reason -> text.append("  " + reason + "\n"));
+        String placementPlan = advice.placement().plan();
+        if (placementPlan != null) {
+            text.append(placementPlan.indent(4));
+        }
         if (advice.hocon() != null) {
             text.append("\nIn the configuration of a new cluster:\n" + advice.hocon() + "\n");
             text.append("\nIn a running cluster, with the name of your namespace for app:\n" + advice.plan() + "\n");

@@ -52,6 +52,7 @@ function advice() {
     plan && [muted("In a running cluster:"), html("pre", {}, plan)],
     html("ul", {}, others),
     html("p", {}, html("strong", {}, "Placement. "), placement.reasons.join(" ")),
+    placement.plan && html("pre", {}, placement.plan),
   );
   box.classList.add("advice");
   return box;

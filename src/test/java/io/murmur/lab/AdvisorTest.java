@@ -104,6 +104,7 @@ final class AdvisorTest {
                 "The round trips predict a mean of 24 ms with the leader in Ohio, 32 ms with the leader in Virginia,"
                         + " 57 ms with the leader in Oregon.",
                 advice.reasons().get(1));
+        assertEquals("bin/murmur plan namespace app leaders=Ohio,Virginia\nbin/murmur plan commit", advice.plan());
         String setting = advice.reasons().getLast().replaceFirst(".*: ", "");
         NodeSettings settings = NodeSettings.read(ConfigFactory.parseString("""
             murmur.node { name = a, data = data }
