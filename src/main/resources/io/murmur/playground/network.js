@@ -9,6 +9,7 @@ const PLACES = [
 ];
 const LEVELS = { ready: "healthy", starting: "warning", killed: "failing", elsewhere: "warning" };
 const DELAYS = [100, 400];
+const KILOBITS = 100;
 const SITE_CHARS = 14;
 const FLIGHT_MILLIS = 650;
 
@@ -40,14 +41,15 @@ export function networkCard() {
       parts,
     );
 
-  function link({ one, other, cut, baseMillis, delayMillis }, at) {
+  function link({ one, other, cut, baseMillis, delayMillis, kilobits }, at) {
     const [[x1, y1], [x2, y2]] = [PLACES[one], PLACES[other]];
     const [x, y] = [(x1 + x2) / 2, (y1 + y2) / 2];
     const plain = delayMillis > 0 ? `+${delayMillis} ms` : "link";
-    const text = cut ? "cut" : baseMillis > 0 ? `${Number((baseMillis + delayMillis).toFixed(1))} ms` : plain;
+    const time = baseMillis > 0 ? `${Number((baseMillis + delayMillis).toFixed(1))} ms` : plain;
+    const text = cut ? "cut" : kilobits ? `${kilobits} kbit` : time;
     return selectable(
       `link-${at}`,
-      `link ${cut ? "failing" : delayMillis > 0 ? "warning" : "healthy"}`,
+      `link ${cut ? "failing" : delayMillis > 0 || kilobits ? "warning" : "healthy"}`,
       `${shown.nodes[one].name} to ${shown.nodes[other].name}: ${text}`,
       svg("line", { class: "target", x1, y1, x2, y2 }),
       svg("line", { x1, y1, x2, y2 }),
@@ -70,19 +72,21 @@ export function networkCard() {
   }
 
   function choices() {
-    if (!selected) return muted("Click a link to cut or delay it, or a node to kill it.");
+    if (!selected) return muted("Click a link to cut or slow it, or a node to kill it.");
     const [kind, at] = selected.split("-");
     if (kind === "node") {
       const isKilled = shown.nodes[at].state === "killed";
       return [
         actionButton(isKilled ? "Start" : "Kill", isKilled ? "start" : "kill", { node: at }),
         actionButton("Cut its links", "isolate", { node: at }),
+        actionButton("Destroy its disk", "lose-disk", { node: at }),
       ];
     }
     const { one, other } = shown.links[at];
     return [
       actionButton("Cut", "cut", { one, other }),
       DELAYS.map((delay) => actionButton(`+${delay} ms`, "connect", { one, other, delay })),
+      actionButton(`${KILOBITS} kbit/s`, "limit", { one, other, kilobits: KILOBITS }),
       actionButton("Restore", "connect", { one, other, delay: 0 }),
     ];
   }

@@ -30,8 +30,10 @@ function prepare(...protocols) {
     action: "Write a first value",
     async run(stage) {
       await stage.act("heal");
-      await stage.until(isReady);
+      const { counters } = await stage.until(isReady);
       await stage.act("set-up");
+      // Replace a passive write that was lost earlier, so that this story reports only its own losses.
+      if (counters.lost > 0) await insist(stage, 0, "passive");
       for (const protocol of protocols) await insist(stage, 0, protocol);
       await stage.until(isSettled);
       return `All three replicas have the same value in ${protocols.join(" and ")}.`;
@@ -173,4 +175,43 @@ const coordinatorDies = {
   ],
 };
 
-export const STORIES = [bothSides, leaderCutOff, coordinatorDies];
+const diskIsLost = {
+  title: "A disk is lost",
+  summary: "passive acknowledges a write that only one disk has. active waits for a second disk.",
+  steps: [
+    prepare("active", "passive"),
+    {
+      action: "Write active at murmur-3",
+      async run(stage) {
+        await insist(stage, 2, "active");
+        const { values } = rowOf(await stage.until(isSettled), "active").cells[2];
+        return `active acknowledged ${values.join(" and ")} only when a second node had stored it.`;
+      },
+    },
+    {
+      action: "Cut off murmur-3",
+      async run(stage) {
+        await isolate(stage, 2);
+        return "Other nodes usually fetch a passive write within milliseconds. The cut makes that time long enough to click.";
+      },
+    },
+    {
+      action: "Write both at murmur-3",
+      async run(stage) {
+        const [passive, active] = [await write(stage, 2, "passive"), await write(stage, 2, "active")];
+        return `The passive write was ${outcome(passive)}, and the active write was ${outcome(active)}. Compare the cells.`;
+      },
+    },
+    {
+      action: "Destroy the disk of murmur-3",
+      async run(stage) {
+        await stage.act("lose-disk", { node: 2 });
+        const state = await stage.until(isSettled);
+        const valueIn = (protocol) => rowOf(state, protocol).cells[2].values.join(" and ");
+        return `The other nodes have filled the new disk. active has ${valueIn("active")}, and passive has ${valueIn("passive")}. Lost writes: ${state.counters.lost}.`;
+      },
+    },
+  ],
+};
+
+export const STORIES = [bothSides, leaderCutOff, coordinatorDies, diskIsLost];

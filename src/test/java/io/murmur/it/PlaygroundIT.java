@@ -156,12 +156,31 @@ final class PlaygroundIT {
 
     @Test
     @Execution(ExecutionMode.SAME_THREAD)
+    void playsLostDiskStory() throws Exception {
+        browser().click(".story:nth-child(4)");
+        for (String text : List.of(
+                "the same value in active and passive",
+                "only when a second node had stored it",
+                "long enough to click",
+                "The passive write was acknowledged, and the active write was refused (CLUSTERDOWN)",
+                "Lost writes: 1.")) {
+            browser().click(".next:enabled");
+            browser().awaitText(text);
+        }
+    }
+
+    @Test
+    @Execution(ExecutionMode.SAME_THREAD)
     void cutsAndDelaysALinkByClicks() throws Exception {
         browser().click("[data-select=link-0]");
         browser().click("[data-action=cut]");
         browser().click("[aria-label='murmur-1 to murmur-2: cut']");
         browser().click("[data-parameters$='delay=100']");
         browser().click("[aria-label='murmur-1 to murmur-2: +100 ms']");
+        browser().click("[data-action=limit]");
+        browser().click("[aria-label='murmur-1 to murmur-2: 100 kbit']");
+        browser().click("[data-parameters$='delay=0']");
+        browser().click("[aria-label='murmur-1 to murmur-2: link']");
         browser().click("nav a[href='#overview']");
         browser().awaitText("Healthy: the cluster can lose one node.", "as seen by murmur-1");
     }

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Records the commands that the playground has sent, and checks them for lost writes and stale reads. Thread-safe.
 final class CommandLog {
@@ -23,6 +24,7 @@ final class CommandLog {
     private final List<DevNode> nodes;
     private final ArrayDeque<Recorded> commands = new ArrayDeque<>();
     private int lastValue;
+    private @Nullable Long diskLossNanos;
 
     CommandLog(List<DevNode> nodes) {
         this.nodes = List.copyOf(nodes);
@@ -39,6 +41,10 @@ final class CommandLog {
             commands.removeLast();
         }
         return toView(command);
+    }
+
+    synchronized void noteDiskLoss(long nanos) {
+        diskLossNanos = nanos;
     }
 
     synchronized List<PlaygroundState.Command> latest() {
@@ -68,7 +74,8 @@ final class CommandLog {
     }
 
     /// Counts the writes by outcome, the lost writes and the stale reads. Values written by other clients and keys
-    /// deleted by them are ignored, because they cannot be checked.
+    /// deleted by them are ignored, because they cannot be checked. But a missing key counts as lost if it was
+    /// written before a disk was destroyed.
     ///
     /// @param rows the state of the replicas, in the order of `items`
     /// @param beforeReadNanos a time before the replicas were read. Only writes acknowledged before it must be in
@@ -78,9 +85,13 @@ final class CommandLog {
         History history = new History(commands);
         Predicate<List<String>> wasWrittenByPlayground =
                 values -> !values.isEmpty() && values.stream().allMatch(history::containsWrite);
+        Long lossNanos = diskLossNanos;
         long lost = IntStream.range(0, rows.size())
                 .filter(i -> {
                     List<String> values = rows.get(i).agreed();
+                    if (values != null && values.isEmpty() && lossNanos != null) {
+                        return history.lacksWrite(items.get(i), values, lossNanos);
+                    }
                     return values != null
                             && wasWrittenByPlayground.test(values)
                             && history.lacksWrite(items.get(i), values, beforeReadNanos);

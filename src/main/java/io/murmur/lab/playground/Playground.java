@@ -4,6 +4,7 @@ import io.murmur.lab.Network;
 import io.murmur.lab.local.LocalCluster;
 import io.murmur.lab.probe.Client;
 import io.murmur.lab.probe.CrashDuringWrites;
+import io.murmur.lab.probe.DiskLoss;
 import io.murmur.lab.probe.Inspector;
 import io.murmur.lab.probe.Item;
 import io.murmur.lab.probe.Protocol;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Playground {
 
     private static final long POLL_MILLIS = 50;
+    private static final long BYTES_PER_KILOBIT = 125;
 
     /// The time that a coordinator gets to send its messages before it is killed. It is long enough for a node's
     /// first transaction on a busy machine.
@@ -35,6 +37,8 @@ final class Playground {
     private static final long AFTERMATH_MILLIS = 1_500;
 
     private static final long RECORDING_MILLIS_MAX = 30_000;
+
+    private static final String HEAL_ADVICE = "First click Heal everything, or run bin/murmur dev --heal.";
 
     private final LocalCluster cluster;
     private final @Nullable Network network;
@@ -69,8 +73,14 @@ final class Playground {
             for (int second = first + 1; second < nodeCount; second++) {
                 LinkQuality quality = proxy.quality(first, second);
                 double baseMillis = baseMillis(first, second);
+                long rate = proxy.rate(first, second);
                 links.add(new PlaygroundState.Link(
-                        first, second, quality.isCut(), baseMillis, quality.roundTripMillis() - baseMillis));
+                        first,
+                        second,
+                        quality.isCut(),
+                        baseMillis,
+                        quality.roundTripMillis() - baseMillis,
+                        rate == FaultProxy.UNLIMITED ? null : rate / BYTES_PER_KILOBIT));
             }
         }
         long nanos = System.nanoTime();
@@ -144,7 +154,7 @@ final class Playground {
             if (!inspector.isReady(node)
                     || IntStream.range(0, nodeCount)
                             .anyMatch(to -> proxy.quality(from, to).isCut())) {
-                throw new Refusal("All nodes must be ready and connected to " + purpose + ". Heal everything first.");
+                throw new Refusal("All nodes must be ready and connected to " + purpose + ". " + HEAL_ADVICE);
             }
         }
     }
@@ -179,6 +189,13 @@ final class Playground {
             startRecording((from, to) -> (from == first && to == second) || (from == second && to == first));
         }
         proxy.setQuality(first, second, quality);
+        proxy.setRate(first, second, FaultProxy.UNLIMITED);
+    }
+
+    /// Connects a link, and limits its bandwidth.
+    synchronized void limitLink(int first, int second, int kilobits) throws Refusal, IOException, InterruptedException {
+        setLink(first, second, connectedLink(first, second, 0));
+        proxy.setRate(first, second, kilobits * BYTES_PER_KILOBIT);
     }
 
     synchronized void isolate(int node) throws Refusal, InterruptedException {
@@ -204,6 +221,27 @@ final class Playground {
         }
     }
 
+    /// Kills a node, deletes its data directory, and starts a replacement whose links are connected.
+    synchronized void loseDisk(int node) throws Refusal, IOException, InterruptedException {
+        // The replacement needs a majority, and the user's data must stay on the other two nodes.
+        int one = (node + 1) % nodeCount;
+        int other = (node + 2) % nodeCount;
+        if (!inspector.isReady(one)
+                || !inspector.isReady(other)
+                || proxy.quality(one, other).isCut()) {
+            throw new Refusal("The other two nodes must be ready and connected to replace a disk. " + HEAL_ADVICE);
+        }
+        for (int index = 0; index < nodeCount; index++) {
+            requireStartedHere(index);
+        }
+        inspector.requireNoPlan(one);
+        cluster.kill(node);
+        proxy.isolate(node, false);
+        DiskLoss.replace(cluster, inspector, node);
+        commandLog.noteDiskLoss(System.nanoTime());
+        start(node);
+    }
+
     /// Restores all links, and starts all killed nodes.
     synchronized void heal() throws IOException, InterruptedException {
         List<Integer> killed = new ArrayList<>();
@@ -226,6 +264,7 @@ final class Playground {
                 proxy.setQuality(first, second, connectedLink(first, second, 0));
             }
         }
+        proxy.setRate(FaultProxy.UNLIMITED);
         for (int node : killed) {
             cluster.start(node);
         }

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class PlaygroundActions {
 
     private static final int DELAY_MILLIS_MAX = 1_000;
+    private static final int KILOBITS_MIN = 100;
+    private static final int KILOBITS_MAX = 1_000_000;
 
     /// The reply to an action.
     ///
@@ -48,9 +50,13 @@ final class PlaygroundActions {
             case "set-up" -> playground.setUp();
             case "key" -> playground.renameKey(parameters.getOrDefault("name", ""));
             case "cut" -> setLink(0, true);
-            case "connect" -> setLink(intParameter("delay", DELAY_MILLIS_MAX), false);
+            case "connect" -> setLink(intParameter("delay", 0, DELAY_MILLIS_MAX), false);
+            case "limit" ->
+                playground.limitLink(
+                        node("one"), otherNodeParameter(), intParameter("kilobits", KILOBITS_MIN, KILOBITS_MAX));
             case "isolate" -> playground.isolate(node("node"));
             case "kill" -> playground.kill(node("node"));
+            case "lose-disk" -> playground.loseDisk(node("node"));
             case "start" -> playground.start(node("node"));
             case "heal" -> playground.heal();
             case PlaygroundServer.CUT_REGIONS ->
@@ -68,7 +74,7 @@ final class PlaygroundActions {
     }
 
     private int node(String name) throws Refusal {
-        return intParameter(name, nodeCount - 1);
+        return intParameter(name, 0, nodeCount - 1);
     }
 
     private int otherNodeParameter() throws Refusal {
@@ -78,10 +84,10 @@ final class PlaygroundActions {
         return node("other");
     }
 
-    private int intParameter(String name, int max) throws Refusal {
+    private int intParameter(String name, int min, int max) throws Refusal {
         String text = parameters.getOrDefault(name, "");
-        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > max) {
-            throw new Refusal("The parameter " + name + " must be from 0 to " + max + ".");
+        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) < min || Integer.parseInt(text) > max) {
+            throw new Refusal("The parameter " + name + " must be from " + min + " to " + max + ".");
         }
         return Integer.parseInt(text);
     }

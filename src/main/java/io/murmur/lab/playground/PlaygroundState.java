@@ -32,7 +32,14 @@ record PlaygroundState(
     ///
     /// @param baseMillis the round trip of the simulated network, or 0
     /// @param delayMillis the time that the user has added to that round trip
-    record Link(int one, int other, boolean cut, double baseMillis, double delayMillis) {}
+    /// @param kilobits the bandwidth in kbit/s; null if it is not limited
+    record Link(
+            int one,
+            int other,
+            boolean cut,
+            double baseMillis,
+            double delayMillis,
+            @Nullable Long kilobits) {}
 
     /// The replicas of the key in one protocol.
     ///
