@@ -174,6 +174,13 @@ public record AdminClient(
                 .start();
     }
 
+    /// Starts a short command of `bin/murmur` on the machine of a node. Its output replaces the file `log`.
+    public Process begin(int node, Path log, String... words) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(commandLine(List.of(), node, words));
+        builder.environment().putAll(MurmurFleet.SHORT_LIVED);
+        return builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    }
+
     private List<String> commandLine(List<String> starter, int node, String... words) {
         List<String> all = new ArrayList<>(nodes.site().inside(node));
         all.addAll(starter);

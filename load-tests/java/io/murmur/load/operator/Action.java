@@ -17,6 +17,7 @@ enum Action {
     PLAN(true),
     PROTOCOL(true),
     REMOVE_NAMESPACE(true),
+    MOVE_KEYS(true),
     WIPE(true),
     WIPE_FOUNDER(true),
     ROLL_BACK(true),

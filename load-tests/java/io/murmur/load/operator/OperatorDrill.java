@@ -33,6 +33,7 @@ final class OperatorDrill implements AutoCloseable {
     private final Outages outages;
     private final UserChanges users;
     private final Plans plans;
+    private final KeyMoves moves;
     private final DiskLosses losses;
     private final @Nullable RepairSteps repairs;
     private final Map<Action, Integer> done = new EnumMap<>(Action.class);
@@ -63,6 +64,7 @@ final class OperatorDrill implements AutoCloseable {
         this.outages = new Outages(cluster, writers, inspection, hittable, clock);
         this.users = new UserChanges(cluster, hittable);
         this.plans = new Plans(cluster, inspection);
+        this.moves = new KeyMoves(cluster, inspection, plans);
         this.losses = new DiskLosses(cluster, ledgers, writers, inspection, plans, hittable);
         RepairSettings selfRepair = plan.selfRepair();
         this.repairs =
@@ -160,6 +162,7 @@ final class OperatorDrill implements AutoCloseable {
             case PLAN -> plans.change(random);
             case PROTOCOL -> plans.changeProtocol(random);
             case REMOVE_NAMESPACE -> plans.removeNamespace(random);
+            case MOVE_KEYS -> moves.moveAwayAndBack(random);
             case WIPE -> losses.wipeOther(random);
             case WIPE_FOUNDER -> losses.wipeFounder(random);
             case ROLL_BACK -> losses.rollBack(random);
