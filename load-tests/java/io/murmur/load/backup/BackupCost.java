@@ -43,7 +43,7 @@ public final class BackupCost implements Callable<Integer> {
 
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int BASELINE_SECONDS = 10;
-    private final Findings findings = new Findings();
+    private final Findings findings = new Findings(System.err::println);
 
     @Option(names = "--keys", description = "How many (default: ${DEFAULT-VALUE}).")
     private int keys = 1_000_000;

@@ -153,7 +153,6 @@ record Programs(Path program, Path data, Findings findings) {
                 ran.seconds(),
                 ran.peakMebibytes(),
                 ran.nodeMebibytes());
-        System.err.println(line);
         findings.say(line);
         return ran;
     }
