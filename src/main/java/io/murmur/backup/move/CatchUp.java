@@ -73,7 +73,7 @@ record CatchUp(
             try (var _ = progress.showDuring(() -> "Asking all members for the changed keys")) {
                 keys = members.takeChanged();
             }
-            copy(keys);
+            copy(keys, members.mayGiveWay(keys.size()));
             long millis = millisSince(startNanos);
             if (members.onRound(keys.size(), millis)) {
                 return millis;
@@ -82,9 +82,9 @@ record CatchUp(
     }
 
     /// Returns whether any of the keys exists.
-    private boolean copy(List<Key> keys) throws IOException, CommandFailed, InterruptedException {
+    private boolean copy(List<Key> keys, boolean mayWait) throws IOException, CommandFailed, InterruptedException {
         try (var _ = progress.showDuring(() -> "Copying " + KeyNames.count(keys.size(), "changed key"))) {
-            return copy.copyAgain(keys);
+            return copy.copyAgain(keys, mayWait);
         }
     }
 
@@ -96,7 +96,7 @@ record CatchUp(
     private boolean copyLastChanges(long pause) throws IOException, CommandFailed, InterruptedException {
         for (int round = 0; drain(pause); round++) {
             List<Key> keys = members.takeChanged();
-            boolean anyExists = copy(keys);
+            boolean anyExists = copy(keys, false);
             if (keys.isEmpty() || (round > 0 && !anyExists)) {
                 nodes.ask("APPLIED", run);
                 return true;

@@ -16,8 +16,8 @@ record Forecast(long keys, long bytes) {
 
     // Three nodes and the mover reach about these rates on two shared cores.
     private static final double BYTES_PER_SECOND = 15 << 20;
-    private static final double RAFT_KEYS_PER_SECOND = 15_000;
-    private static final double LEADERLESS_KEYS_PER_SECOND = 8_000;
+    private static final double RAFT_KEYS_PER_SECOND = 6_000;
+    private static final double LEADERLESS_KEYS_PER_SECOND = 5_000;
     private static final double PAXOS_KEYS_PER_SECOND = 2_000;
 
     /// The time for the epochs of a move, and for the pause.

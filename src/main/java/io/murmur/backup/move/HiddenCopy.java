@@ -38,6 +38,7 @@ final class HiddenCopy implements KeySink, AutoCloseable {
     private final Members members;
     private final NamedKeyReader source;
     private final HiddenRowCopy rows;
+    private final CopyThrottle throttle;
     private final Consumer<String> out;
     private final Set<String> loadedScripts = new HashSet<>();
 
@@ -48,8 +49,10 @@ final class HiddenCopy implements KeySink, AutoCloseable {
             Members members,
             NamedKeyReader source,
             HiddenRowCopy rows,
+            CopyThrottle throttle,
             Consumer<String> out) {
         this.rows = rows;
+        this.throttle = throttle;
         this.source = source;
         this.cluster = cluster;
         this.session = cluster.session();
@@ -64,6 +67,7 @@ final class HiddenCopy implements KeySink, AutoCloseable {
         members.check();
         check.check(key);
         check.requireWhole(out);
+        throttle.admit(key);
         loader.add(key);
     }
 
@@ -92,8 +96,10 @@ final class HiddenCopy implements KeySink, AutoCloseable {
 
     /// Makes these keys equal to those of the source.
     ///
+    /// @param mayWait whether the copy may give way to clients
     /// @return whether any of the keys exists
-    boolean copyAgain(List<Key> names) throws IOException, CommandFailed, InterruptedException {
+    boolean copyAgain(List<Key> names, boolean mayWait) throws IOException, CommandFailed, InterruptedException {
+        throttle.setOn(mayWait);
         boolean anyExists = rows.copyAgain(names);
         check.requireWhole(out);
         List<Key> keys =

@@ -155,6 +155,11 @@ final class Members implements AutoCloseable {
         return pace.onRound(keys, millis);
     }
 
+    /// See [Pace#mayGiveWay].
+    synchronized boolean mayGiveWay(long keys) {
+        return pace.mayGiveWay(keys);
+    }
+
     synchronized long writesPerSecond() {
         return pace.writesPerSecond();
     }

@@ -102,7 +102,9 @@ public final class Mover {
         ReadThrottle throttle = new ReadThrottle(0, progress);
         try (ClusterReader reader = new ClusterReader(cluster, throttle);
                 TargetSession session = cluster.session();
-                AllNodes nodes = new AllNodes(cluster)) {
+                AllNodes nodes = new AllNodes(cluster);
+                CopyThrottle rate = new CopyThrottle(cluster, target.name(), run)) {
+            rate.begin();
             Layout.Namespace source = preflight.sourceIn(reader);
             KeyCheck check = preflight.newCheck(cluster, source, session);
             var changedKeys = new NamedKeyReader(reader, source, throttle, run);
@@ -113,6 +115,7 @@ public final class Mover {
                             members,
                             changedKeys,
                             rows,
+                            rate,
                             progress::printLine)) {
                 reader.readNamespace(source, copy, rows::addFence, rows::addReplies);
                 copy.finish();

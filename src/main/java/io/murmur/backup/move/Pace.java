@@ -15,9 +15,13 @@ final class Pace {
     /// The longest round that is short enough to be repeated in the pause.
     private static final long SHORT_ROUND_MILLIS = 300;
 
+    /// A round with fewer keys is over before clients suffer from it.
+    private static final long LARGE_ROUND_KEYS = 2_000;
+
     private final int nodes;
     private long writesPerSecond = UNLIMITED;
     private long lastKeys = Long.MAX_VALUE;
+    private boolean hasGivenWay;
 
     Pace(int nodes) {
         this.nodes = nodes;
@@ -28,13 +32,20 @@ final class Pace {
         return writesPerSecond;
     }
 
+    /// Returns whether the next round may be slowed for the sake of clients. It must not be the reason for a limit.
+    boolean mayGiveWay(long keys) {
+        return writesPerSecond == UNLIMITED && keys >= LARGE_ROUND_KEYS && keys <= lastKeys / 2;
+    }
+
     /// Records a round, and returns whether the pause should begin.
     boolean onRound(long keys, long millis) {
+        boolean wasAtFullSpeed = !hasGivenWay;
+        hasGivenWay = mayGiveWay(keys);
         boolean hasShrunk = keys < lastKeys - lastKeys / 4;
         lastKeys = keys;
         if (keys == 0 || millis <= SHORT_ROUND_MILLIS || (!hasShrunk && writesPerSecond == 1)) {
             return true;
-        } else if (!hasShrunk) {
+        } else if (!hasShrunk && wasAtFullSpeed) {
             slowDown(TimeUnit.SECONDS.toMillis(keys) / millis);
         }
         return false;

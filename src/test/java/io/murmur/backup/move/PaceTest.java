@@ -28,4 +28,16 @@ final class PaceTest {
         }
         assertEquals(List.of(Pace.UNLIMITED, 8L, 4L, 2L, 1L), limits);
     }
+
+    @Test
+    void doesNotSlowWritersBecauseTheCopyHasGivenWay() {
+        Pace giving = new Pace(3);
+        assertTrue(giving.mayGiveWay(50_000));
+        assertFalse(giving.onRound(50_000, 50_000));
+        assertFalse(giving.mayGiveWay(50_000));
+        assertFalse(giving.onRound(50_000, 50_000));
+        assertEquals(Pace.UNLIMITED, giving.writesPerSecond());
+        assertFalse(giving.onRound(50_000, 50_000));
+        assertTrue(giving.writesPerSecond() > 0);
+    }
 }

@@ -1,0 +1,96 @@
+package io.murmur.backup.move;
+
+import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetCommand;
+import io.murmur.backup.load.TargetSession;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.Pause;
+import io.murmur.transport.redis.Resp;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Holds the copy to its [CopyRate]. A thread probes the source by reading one key. Only one thread may call
+/// [#admit].
+final class CopyThrottle implements AutoCloseable {
+
+    private static final int PROBE_INTERVAL_MILLIS = 40;
+    private static final int FIRST_PROBES = 9;
+    private static final double NANOS_PER_MILLI = 1e6;
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    /// This many bytes count as one more key.
+    private static final int BYTES_PER_KEY = 4 << 10;
+
+    /// How far the copy may run ahead of its rate, or catch up with it.
+    private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final TargetSession session;
+    private final List<TargetCommand> probe;
+    private final AtomicLong copied = new AtomicLong();
+    private final Thread prober = Thread.ofVirtual().unstarted(this::followProbes);
+    private volatile double keysPerSecond;
+    private long dueNanos = System.nanoTime();
+    private boolean isOn = true;
+    private CopyRate rate = new CopyRate(0);
+
+    CopyThrottle(TargetCluster cluster, String namespace, long run) {
+        this.session = cluster.session();
+        this.probe = List.of(new TargetCommand(0, Resp.request("KV.MOVE", "DUMP", run, namespace + ":murmur-probe")));
+    }
+
+    /// Measures the usual time of a probe, and then keeps probing.
+    void begin() throws CommandFailed {
+        double[] millis = new double[FIRST_PROBES];
+        for (int i = 0; i < millis.length; i++) {
+            millis[i] = probeMillis();
+        }
+        Arrays.sort(millis);
+        rate = new CopyRate(millis[millis.length / 2]);
+        keysPerSecond = rate.keysPerSecond();
+        prober.start();
+    }
+
+    private double probeMillis() throws CommandFailed {
+        long startNanos = System.nanoTime();
+        var _ = session.sendWithoutRetry(probe);
+        return (System.nanoTime() - startNanos) / NANOS_PER_MILLI;
+    }
+
+    private void followProbes() {
+        try (session) {
+            while (true) {
+                long startNanos = System.nanoTime();
+                Pause.millis(PROBE_INTERVAL_MILLIS);
+                double millis = probeMillis();
+                rate.onProbe(millis, copied.getAndSet(0) * NANOS_PER_SECOND / (System.nanoTime() - startNanos));
+                keysPerSecond = rate.keysPerSecond();
+            }
+        } catch (InterruptedException | CommandFailed _) {
+            // The run has ended, or its other connections get the same error.
+        }
+    }
+
+    void setOn(boolean on) {
+        isOn = on;
+    }
+
+    /// Waits until it is the turn of a key.
+    void admit(DumpedKey key) throws InterruptedException {
+        int keys = 1 + key.payload().length() / BYTES_PER_KEY;
+        copied.addAndGet(keys);
+        long now = System.nanoTime();
+        dueNanos = (now - dueNanos > SLACK_NANOS || !isOn ? now - SLACK_NANOS : dueNanos)
+                + (long) (keys * NANOS_PER_SECOND / keysPerSecond);
+        if (isOn && dueNanos - now > SLACK_NANOS) {
+            Pause.until(dueNanos);
+        }
+    }
+
+    @Override
+    public void close() {
+        prober.interrupt();
+    }
+}
