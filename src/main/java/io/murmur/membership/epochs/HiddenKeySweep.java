@@ -14,10 +14,14 @@ import io.murmur.server.redis.leaderless.data.OperationIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,11 +32,16 @@ public final class HiddenKeySweep {
 
     private static final Logger LOG = LoggerFactory.getLogger(HiddenKeySweep.class);
 
-    private static final int PAGE_KEYS = 256;
+    private static final int PAGE_KEYS = 128;
+
+    /// How many partitions are swept at once. Each step mostly waits for the replicas.
+    private static final int WORKERS = 4;
+
     private static final long RETRY_MILLIS = 1_000;
 
     /// @param sinceEpoch the phase that the sweep belongs to
-    private record Sweep(long sinceEpoch, CompletableFuture<Boolean> isEmpty) {}
+    /// @param emptyPartitions those that a pass has found empty. Nothing writes to them in this phase
+    private record Sweep(long sinceEpoch, Set<Integer> emptyPartitions, CompletableFuture<?> pass) {}
 
     private final ClientOperations leaderless;
     private final NamespaceSource namespaces;
@@ -58,43 +67,58 @@ public final class HiddenKeySweep {
         if (!namespaces.current().hasHiddenLeaderless()) {
             return true;
         }
-        boolean isFirst = sweep == null || sweep.sinceEpoch() != move.sinceEpoch();
-        if (sweep == null || isFirst || !sweep.isEmpty().getNow(true)) {
+        if (sweep == null || sweep.sinceEpoch() != move.sinceEpoch()) {
             // The first pass waits for writes and deletes that were in flight when the phase began.
-            Executor delayed = CompletableFuture.delayedExecutor(
-                    isFirst ? commandMillis : RETRY_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
-            sweep = new Sweep(
-                    move.sinceEpoch(),
-                    CompletableFuture.supplyAsync(() -> sweep(formed, move), delayed)
-                            .exceptionally(HiddenKeySweep::onFailure));
-            lastSweep = sweep;
+            lastSweep = startPass(formed, move, ConcurrentHashMap.newKeySet(), commandMillis);
+            return false;
         }
-        return sweep.isEmpty().getNow(false);
+        boolean hasEnded = sweep.pass().isDone();
+        boolean isEmpty = sweep.emptyPartitions().size() == formed.terms().partitions();
+        if (hasEnded && !isEmpty) {
+            lastSweep = startPass(formed, move, sweep.emptyPartitions(), RETRY_MILLIS);
+        }
+        return isEmpty;
     }
 
-    private static boolean onFailure(Throwable failure) {
-        if (!(failure.getCause() instanceof CancellationException)) {
+    private Sweep startPass(FormedCluster formed, KeyMove move, Set<Integer> empty, long delayMillis) {
+        Executor delayed =
+                CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+        AtomicInteger next = new AtomicInteger();
+        Runnable worker = () -> {
+            for (int partition = next.getAndIncrement();
+                    partition < formed.terms().partitions();
+                    partition = next.getAndIncrement()) {
+                if (!empty.contains(partition)
+                        && sweep(move, partition, formed.rules().replicas())) {
+                    empty.add(partition);
+                }
+            }
+        };
+        CompletableFuture<?> pass =
+                CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(worker, delayed))
+                        .limit(WORKERS)
+                        .toArray(CompletableFuture<?>[]::new));
+        return new Sweep(move.sinceEpoch(), empty, pass.whenComplete((_, failure) -> logIfFailed(failure)));
+    }
+
+    private static void logIfFailed(@Nullable Throwable failure) {
+        if (failure != null && !(failure.getCause() instanceof CancellationException)) {
             LOG.warn("The unused copy of a namespace could not be deleted, so this is tried again", failure);
         }
-        return false;
     }
 
-    /// Makes one pass, and returns whether it has found nothing to delete.
-    private boolean sweep(FormedCluster formed, KeyMove move) {
+    /// Deletes the keys of a partition, and returns whether it has found none.
+    private boolean sweep(KeyMove move, int partition, int replicas) {
+        // Most databases are empty, so their first pages are requested at once.
+        List<ClientOperation.List> requests = new ArrayList<>();
+        for (int database = 0; database < Key.DATABASES; database++) {
+            requests.add(new ClientOperation.List(partition, 0, PAGE_KEYS, database, replicas));
+        }
+        List<CompletableFuture<Outcome>> pages =
+                requests.stream().map(this::submit).toList();
         boolean isEmpty = true;
-        for (int partition = 0; partition < formed.terms().partitions(); partition++) {
-            // Most databases are empty, so their first pages are requested at once.
-            List<ClientOperation.List> requests = new ArrayList<>();
-            for (int database = 0; database < Key.DATABASES; database++) {
-                requests.add(new ClientOperation.List(
-                        partition, 0, PAGE_KEYS, database, formed.rules().replicas()));
-            }
-            List<CompletableFuture<Outcome>> pages =
-                    requests.stream().map(this::submit).toList();
-            for (int database = 0; database < Key.DATABASES; database++) {
-                isEmpty &=
-                        sweep(move, requests.get(database), pages.get(database).join());
-            }
+        for (int database = 0; database < Key.DATABASES; database++) {
+            isEmpty &= sweep(move, requests.get(database), pages.get(database).join());
         }
         return isEmpty;
     }
