@@ -186,6 +186,7 @@ final class KeyMovePathTest {
 
     @Test
     void carriesBlockedClientsWatchesAndTokensAcrossTheSwitch() throws Exception {
+        nodes.plan(1, "namespace misspelled access=read-only").assertIs(1, "no namespace misspelled, only default, m");
         nodes.plan(1, "namespace m protocol=raft size-max=1MiB").assertIs(0, "Draft");
         nodes.plan(1, "commit --move-keys").assertIs(0, DONE);
         write("XADD", "m:stream", "1-1", "field", "value");

@@ -59,6 +59,7 @@ public final class Mover {
     public void move() throws IOException, CommandFailed, InterruptedException {
         long checkEndNanos = System.nanoTime() + QUICK_CHECK.toNanos();
         preflight.run(() -> System.nanoTime() - checkEndNanos > 0);
+        progress.printLine("If this command stops before the switch, run it again, or run murmur plan abort.");
         for (int runs = 1; true; runs++) {
             long run = begin();
             try {
@@ -119,7 +120,8 @@ public final class Mover {
                             progress::printLine)) {
                 reader.readNamespace(source, copy, rows::addFence, rows::addReplies);
                 copy.finish();
-                progress.printLine("Copied " + check.describeKeys() + ".");
+                progress.printLine(
+                        "Copied " + check.describeKeys() + ". The changed keys follow, and then the switch.");
                 new CatchUp(plan, run, members, nodes, reader, source, copy, progress).execute();
             }
         }

@@ -3,6 +3,7 @@ package io.murmur.cli.plan;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.config.BadSettings;
+import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.tool.CommandFailed;
@@ -108,7 +109,9 @@ public final class PlanCommand implements Callable<Integer> {
 
     @Option(
             names = "--no-watch",
-            description = "With commit: return immediately. The plan continues in the background.")
+            description =
+                    "With commit: return immediately, or with --move-keys after the switch. The plan continues in the"
+                            + " background.")
     private boolean noWatch;
 
     @Option(names = "--json", description = "Print the plan as JSON.")
@@ -144,6 +147,7 @@ public final class PlanCommand implements Callable<Integer> {
         }
         try (NodeClient client = nodeOptions.connect()) {
             PlanDocument plan = client.get(PATH, StatusJson::readPlan);
+            refuseNewReadOnlyNamespace(client.status());
             if (action.equals("token")) {
                 out.print(new String(client.post(actionPath(plan)), StandardCharsets.UTF_8));
                 return ExitCode.OK;
@@ -158,6 +162,9 @@ public final class PlanCommand implements Callable<Integer> {
                         ExitCode.FAILURE,
                         "the move has been cancelled; to try again, wait with murmur plan watch, and draft it anew");
             } else if (!action.isEmpty() && !action.equals(WATCH) && (moveOptions == null || plan.move() == null)) {
+                if (moveOptions != null && plan.draft() != null && !isJson) {
+                    out.println("This plan moves no keys.");
+                }
                 plan = client.post(actionPath(plan), StatusJson::readPlan);
             }
             boolean shouldWatch =
@@ -168,6 +175,23 @@ public final class PlanCommand implements Callable<Integer> {
             return shouldWatch && plan.running() == null && !plan.succeeded() ? ExitCode.FAILURE : ExitCode.OK;
         } finally {
             out.flush();
+        }
+    }
+
+    /// A misspelled name would create an empty namespace, and leave the intended one writable.
+    private void refuseNewReadOnlyNamespace(NodeStatus status) throws CommandFailed {
+        NodeStatus.Cluster cluster = status.cluster();
+        if (cluster == null
+                || !action.equals("namespace")
+                || !arguments.subList(1, arguments.size()).equals(List.of("access=read-only"))) {
+            return;
+        }
+        List<String> names =
+                cluster.namespaces().stream().map(NodeStatus.Namespace::name).toList();
+        if (!names.contains(arguments.getFirst())) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "the cluster has no namespace " + arguments.getFirst() + ", only " + String.join(", ", names));
         }
     }
 

@@ -80,7 +80,10 @@ final class KeyMovePlans {
             case PREPARING -> "an empty copy of the namespace " + move.namespace();
             case COPYING, PAUSED ->
                 "murmur plan commit --move-keys to copy the keys. If that command has stopped, run it again";
-            case SWITCHED, CANCELLED -> "the deletion of the unused copy of the namespace " + move.namespace();
+            case SWITCHED ->
+                "the deletion of the old copy of the namespace " + move.namespace() + ", which has its new protocol";
+            case CANCELLED ->
+                "the deletion of the unused copy of the namespace " + move.namespace() + ", whose move is cancelled";
         };
     }
 }
