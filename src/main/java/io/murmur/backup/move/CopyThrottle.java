@@ -77,13 +77,14 @@ final class CopyThrottle implements AutoCloseable {
         isOn = on;
     }
 
-    /// Waits until it is the turn of a key.
+    /// Waits until it is the turn of a key. Even a large key waits at most a second, because a Raft leader gives up a
+    /// cut that is not read.
     void admit(DumpedKey key) throws InterruptedException {
         int keys = 1 + key.payload().length() / BYTES_PER_KEY;
         copied.addAndGet(keys);
         long now = System.nanoTime();
         dueNanos = (now - dueNanos > SLACK_NANOS || !isOn ? now - SLACK_NANOS : dueNanos)
-                + (long) (keys * NANOS_PER_SECOND / keysPerSecond);
+                + (long) (Math.min(1, keys / keysPerSecond) * NANOS_PER_SECOND);
         if (isOn && dueNanos - now > SLACK_NANOS) {
             Pause.until(dueNanos);
         }
