@@ -113,7 +113,7 @@ final class SettingsReader {
         ClusterSettings cluster = clusterReader.cluster(replicas, namespaces.canonical());
         TransferLimits transfer = TransferReader.read(murmurConfig.at("transfer"));
         long messageBytesMax = transfer == null ? TransferLimits.DEFAULT.messageBytesMax() : transfer.messageBytesMax();
-        long heapBytes = memory == null ? Runtime.getRuntime().maxMemory() : memory.heapBytes();
+        long heapBytes = memory == null ? RedisServerSettings.OWN_HEAP_BYTES : memory.heapBytes();
         RedisServerSettings redis = RedisReader.read(murmurConfig.at("redis"), place, messageBytesMax, heapBytes);
         AccessSettings access = AccessReader.read(murmurConfig.at("access"));
         LimitReader limits = new LimitReader(murmurConfig);

@@ -119,6 +119,9 @@ public record RedisServerSettings(
         }
     }
 
+    /// The heap from which defaults follow. It is read once, because a collector can change it.
+    public static final long OWN_HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
     /// Returns the default for `totalBytesMax`: a third of the heap, but at least 64 MiB.
     public static long defaultTotalBytesForHeap(long heapBytes) {
         return Math.max(64L << 20, heapBytes / 3);
@@ -182,11 +185,11 @@ public record RedisServerSettings(
                 10_000,
                 1024,
                 4096,
-                ValueLimit.defaultForHeap(Runtime.getRuntime().maxMemory(), 16L << 20),
+                ValueLimit.defaultForHeap(OWN_HEAP_BYTES, 16L << 20),
                 20L << 20,
-                ArgumentLimit.defaultForHeap(Runtime.getRuntime().maxMemory()),
+                ArgumentLimit.defaultForHeap(OWN_HEAP_BYTES),
                 Pipeline.DEFAULT,
-                defaultTotalBytesForHeap(Runtime.getRuntime().maxMemory()),
+                defaultTotalBytesForHeap(OWN_HEAP_BYTES),
                 5_000,
                 30_000,
                 100,
