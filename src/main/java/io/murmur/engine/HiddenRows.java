@@ -26,7 +26,7 @@ public record HiddenRows(long fence, List<StoredReply> replies) {
         return Request.ofWords(COMMAND, key.name());
     }
 
-    /// @param row a key of [HiddenKeys#REPLY_DATABASES]
+    /// Returns the command that reads one row of [HiddenKeys#REPLY_DATABASES].
     public static Request requestFor(Key key, Key row) {
         return Request.ofWords(COMMAND, key.name(), row.bytes());
     }

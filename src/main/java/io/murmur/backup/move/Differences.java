@@ -111,6 +111,6 @@ final class Differences {
         if (lines.stream().anyMatch(line -> line.contains("KV.ONCE"))) {
             lines.add("The Java client stops sending KV.ONCE by itself.");
         }
-        return lines;
+        return List.copyOf(lines);
     }
 }

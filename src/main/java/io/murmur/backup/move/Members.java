@@ -47,7 +47,6 @@ final class Members implements AutoCloseable {
         }
     }
 
-    private final TargetCluster cluster;
     private final long run;
     private final List<Member> members;
     private final Pace pace;
@@ -59,7 +58,6 @@ final class Members implements AutoCloseable {
     private volatile @Nullable Exception failure;
 
     Members(TargetCluster cluster, long run) {
-        this.cluster = cluster;
         this.run = run;
         this.members = cluster.sessionPerNode().stream().map(Member::new).toList();
         this.pace = new Pace(members.size());
