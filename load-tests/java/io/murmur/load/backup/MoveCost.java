@@ -20,7 +20,10 @@ record MoveCost(Programs programs, Findings findings) {
     private static final List<String> TARGETS = List.of("active", "raft");
     private static final int WRITES_PER_SECOND = 1_000;
     private static final int WARM_UP_SECONDS = 40;
-    private static final int BASELINE_SECONDS = 20;
+
+    /// Long enough to include the checkpoints and compactions that also happen during a move.
+    private static final int BASELINE_SECONDS = 60;
+
     private static final int TIMEOUT_MILLIS = 120_000;
 
     private record Beside(Programs.Result result, SteadyWriters.Latencies clients) {}

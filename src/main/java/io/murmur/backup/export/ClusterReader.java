@@ -154,7 +154,7 @@ public final class ClusterReader implements AutoCloseable {
             } else if (namespace.isRaft()) {
                 readRaft(namespace, detector);
             } else {
-                readPaged(namespace, detector, false);
+                readPaged(namespace, detector, null);
             }
         }
         Optional.ofNullable(detector.warning()).ifPresent(warnings::add);
@@ -178,7 +178,9 @@ public final class ClusterReader implements AutoCloseable {
         if (namespace.isRaft()) {
             readRaft(namespace, sink);
         } else {
-            readPaged(namespace, sink, true);
+            try (MoveReads move = new MoveReads(cluster)) {
+                readPaged(namespace, sink, move);
+            }
         }
     }
 
@@ -209,9 +211,9 @@ public final class ClusterReader implements AutoCloseable {
         }
     }
 
-    private void readPaged(Layout.Namespace namespace, KeySink sink, boolean asksAllReplicas)
+    private void readPaged(Layout.Namespace namespace, KeySink sink, @Nullable MoveReads move)
             throws IOException, CommandFailed, InterruptedException {
-        PagedReader reader = new PagedReader(calls, layout, namespace, throttle, asksAllReplicas);
+        PagedReader reader = new PagedReader(calls, layout, namespace, throttle, move);
         FenceReader paxosFences = namespace.groups().isEmpty() ? null : fenceReader;
         if (paxosFences == null || !paxosFences.replyReader().readPaxos(namespace, sink)) {
             reader.read(sink);

@@ -1,7 +1,7 @@
 package io.murmur.backup.export;
 
 import io.murmur.backup.load.KeyNames;
-import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.load.TargetCluster;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
@@ -14,22 +14,22 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Reads keys by name for a move of keys, with `KV.MOVE DUMP`. Not thread-safe.
-public final class NamedKeyReader {
+public final class NamedKeyReader implements AutoCloseable {
 
-    private static final int KEYS_PER_COMMAND = 64;
     private static final int ATTEMPTS_MAX = 60;
     private static final long RETRY_MILLIS = 500;
 
-    private final TargetSession session;
+    private final MoveReads move;
     private final BackupCalls calls;
     private final Layout layout;
     private final Layout.Namespace namespace;
     private final ReadThrottle throttle;
     private final long run;
 
-    public NamedKeyReader(ClusterReader reader, Layout.Namespace namespace, ReadThrottle throttle, long run) {
-        this.session = reader.session();
-        this.calls = new BackupCalls(session);
+    public NamedKeyReader(
+            TargetCluster cluster, ClusterReader reader, Layout.Namespace namespace, ReadThrottle throttle, long run) {
+        this.move = new MoveReads(cluster);
+        this.calls = new BackupCalls(reader.session());
         this.layout = reader.layout();
         this.namespace = namespace;
         this.throttle = throttle;
@@ -38,8 +38,9 @@ public final class NamedKeyReader {
 
     /// Passes those of the keys that exist to `sink`, in any order.
     public void read(List<Key> keys, KeySink sink) throws IOException, CommandFailed, InterruptedException {
-        for (int from = 0; from < keys.size(); from += KEYS_PER_COMMAND) {
-            List<Key> batch = keys.subList(from, Math.min(keys.size(), from + KEYS_PER_COMMAND));
+        for (int from = 0; from < keys.size(); ) {
+            List<Key> batch = keys.subList(from, Math.min(keys.size(), from + move.keysAtOnce()));
+            from += batch.size();
             List<Reply> replies = dump(batch);
             for (int i = 0; i < batch.size(); i++) {
                 readOne(batch.get(i), replies.get(i), sink);
@@ -50,7 +51,7 @@ public final class NamedKeyReader {
     private List<Reply> dump(List<Key> keys) throws CommandFailed, InterruptedException {
         Stream<Object> arguments =
                 Stream.concat(Stream.of("KV.MOVE", "DUMP", run), keys.stream().map(Key::bytes));
-        return Resp.elements(session.sendOrThrow(0, arguments.toArray()));
+        return Resp.elements(move.nextSession().sendOrThrow(0, arguments.toArray()));
     }
 
     /// Retries a failed read by itself, because the keys may have been too large to be read together.
@@ -76,11 +77,17 @@ public final class NamedKeyReader {
                 return false;
             }
         } else if (reply instanceof Reply.Int(var partition)) {
-            dumped = new PagedReader(calls, layout, namespace, throttle, true).readLarge(key.bytes(), (int) partition);
+            dumped = new PagedReader(calls, layout, namespace, throttle, move).readLarge(key.bytes(), (int) partition);
         }
         if (dumped != null) {
+            move.onRead(dumped);
             sink.add(dumped);
         }
         return !(reply instanceof Reply.Failure);
+    }
+
+    @Override
+    public void close() {
+        move.close();
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// reader asks fewer replicas, but never fewer than a majority.
 final class PagedReader {
 
-    private static final int CONCURRENT_READS = 64;
+    static final int CONCURRENT_READS = 64;
 
     /// The number of failed attempts after which a page is read from one replica fewer.
     private static final int ATTEMPTS_PER_QUORUM = 10;
@@ -32,7 +32,7 @@ final class PagedReader {
     private final Layout layout;
     private final Layout.Namespace namespace;
     private final ReadThrottle throttle;
-    private final boolean asksAllReplicas;
+    private final @Nullable MoveReads move;
 
     /// The number of replicas that a read can skip and still see every acknowledged write. It is the write quorum
     /// minus one.
@@ -44,20 +44,20 @@ final class PagedReader {
     /// The highest value that [#skippedReplicas] was raised to so far.
     private int skippedReplicasMax;
 
-    /// @param asksAllReplicas whether a read must fail rather than skip a replica
+    /// @param move null unless the keys are read for a move, whose reads must fail rather than skip a replica
     PagedReader(
             BackupCalls calls,
             Layout layout,
             Layout.Namespace namespace,
             ReadThrottle throttle,
-            boolean asksAllReplicas) {
-        this.asksAllReplicas = asksAllReplicas;
+            @Nullable MoveReads move) {
+        this.move = move;
         this.calls = calls;
         this.layout = layout;
         this.namespace = namespace;
         this.throttle = throttle;
         String writeQuorum = namespace.setting("write-quorum");
-        this.skippableReplicas = writeQuorum.isEmpty() || asksAllReplicas ? 0 : Integer.parseInt(writeQuorum) - 1;
+        this.skippableReplicas = writeQuorum.isEmpty() || move != null ? 0 : Integer.parseInt(writeQuorum) - 1;
         this.skippedReplicas = skippableReplicas;
     }
 
@@ -95,6 +95,9 @@ final class PagedReader {
                     fields.size() == 1 ? readLarge(BackupCalls.bytesOf(fields.getFirst()), part) : keyOf(fields);
             if (key != null) {
                 throttle.countKey(key);
+                if (move != null) {
+                    move.onRead(key);
+                }
                 sink.add(key);
             }
         }
@@ -153,7 +156,9 @@ final class PagedReader {
     /// Reads one page, with retries. After repeated errors, the node is asked to read one key at a time, because
     /// the keys may be too large to be read together.
     private Reply page(long part, long hash) throws CommandFailed, InterruptedException {
-        Reply reply = calls.sendOnce("KEYS", namespace.name(), part, hash, skippedReplicas, CONCURRENT_READS);
+        BackupCalls first = move == null ? calls : new BackupCalls(move.nextSession());
+        int keysAtOnce = move == null ? CONCURRENT_READS : move.keysAtOnce();
+        Reply reply = first.sendOnce("KEYS", namespace.name(), part, hash, skippedReplicas, keysAtOnce);
         for (int attempts = 1; reply instanceof Reply.Failure && canSkipAnotherReplica(); attempts++) {
             // Skip another replica at once if an earlier page already had to. Otherwise retry for a while first.
             if (skippedReplicas < skippedReplicasMax || attempts % ATTEMPTS_PER_QUORUM == 0) {
@@ -172,7 +177,7 @@ final class PagedReader {
 
     private boolean canSkipAnotherReplica() {
         // Only a leaderless namespace has no groups.
-        return !asksAllReplicas
+        return move == null
                 && namespace.groups().isEmpty()
                 && layout.replicas() - skippedReplicas > Quorums.majorityOf(layout.replicas());
     }

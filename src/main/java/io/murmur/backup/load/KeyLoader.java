@@ -111,6 +111,14 @@ public final class KeyLoader implements AutoCloseable {
         this.writer = writer;
     }
 
+    /// Returns a loader that overwrites keys, and sends its batches to all nodes in turn. All must be reachable.
+    public static KeyLoader onAllNodes(TargetCluster cluster) {
+        KeyLoader loader = new KeyLoader(cluster, true);
+        loader.idleSessions.addAll(cluster.sessionsOnAllNodes());
+        loader.sessionCount = loader.idleSessions.size();
+        return loader;
+    }
+
     /// Returns a loader for fences in the form of [Fence#toEntry]. A fence that is already higher in the cluster
     /// stays unchanged, and counts as an existing key.
     public static KeyLoader forFences(TargetCluster cluster) {

@@ -18,10 +18,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /// Describes the cluster that a restore, import, backup or export works with: its addresses, namespaces and limits.
 /// It also creates sessions.
@@ -186,7 +188,18 @@ public final class TargetCluster {
 
     /// Returns a new session, which connects on first use.
     public TargetSession session() {
-        return new TargetSession(addresses, login, retryTimeout, hasStaleReads, time, moveRun);
+        return sessionFrom(0);
+    }
+
+    /// Returns sessions like [#session], each of which begins on another node.
+    List<TargetSession> sessionsOnAllNodes() {
+        return IntStream.range(0, addresses.size()).mapToObj(this::sessionFrom).toList();
+    }
+
+    private TargetSession sessionFrom(int firstNode) {
+        List<Address> rotated = new ArrayList<>(addresses);
+        Collections.rotate(rotated, -firstNode);
+        return new TargetSession(rotated, login, retryTimeout, hasStaleReads, time, moveRun);
     }
 
     /// Returns the time on the reachable node whose clock is furthest behind, in microseconds since 1970.

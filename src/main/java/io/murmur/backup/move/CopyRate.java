@@ -7,7 +7,7 @@ package io.murmur.backup.move;
 /// rate, so the copy also ends on a cluster that is always busy.
 final class CopyRate {
 
-    private static final double RATE_MIN = 500;
+    private static final double RATE_MIN = 250;
     private static final double SHARE_OF_BEST_MIN = 0.25;
     private static final double GROWTH = 1.04;
     private static final double FALL = 0.85;
@@ -18,10 +18,10 @@ final class CopyRate {
     /// A probe is slow if it takes this many times as long as before the copy, plus [#MARGIN_MILLIS].
     private static final int SLOWDOWN_MAX = 3;
 
-    private static final double MARGIN_MILLIS = 15;
+    private static final double MARGIN_MILLIS = 20;
 
     private final double slowMillis;
-    private double limit = 2 * RATE_MIN;
+    private double limit = RATE_MIN;
     private double measured;
     private double best;
 

@@ -1,8 +1,8 @@
 package io.murmur.backup.move;
 
+import io.murmur.backup.load.NodeRotation;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetCommand;
-import io.murmur.backup.load.TargetSession;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.Pause;
@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Holds the copy to its [CopyRate]. A thread probes the source by reading one key. Only one thread may call
-/// [#admit].
+/// Holds the copy to its [CopyRate]. A thread probes the source by reading one key on each node in turn. Only one
+/// thread may call [#admit].
 final class CopyThrottle implements AutoCloseable {
 
     private static final int PROBE_INTERVAL_MILLIS = 40;
@@ -27,7 +27,7 @@ final class CopyThrottle implements AutoCloseable {
     /// How far the copy may run ahead of its rate, or catch up with it.
     private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final TargetSession session;
+    private final NodeRotation nodes;
     private final List<TargetCommand> probe;
     private final AtomicLong copied = new AtomicLong();
     private final Thread prober = Thread.ofVirtual().unstarted(this::followProbes);
@@ -37,7 +37,7 @@ final class CopyThrottle implements AutoCloseable {
     private CopyRate rate = new CopyRate(0);
 
     CopyThrottle(TargetCluster cluster, String namespace, long run) {
-        this.session = cluster.session();
+        this.nodes = new NodeRotation(cluster);
         this.probe = List.of(new TargetCommand(0, Resp.request("KV.MOVE", "DUMP", run, namespace + ":murmur-probe")));
     }
 
@@ -55,12 +55,12 @@ final class CopyThrottle implements AutoCloseable {
 
     private double probeMillis() throws CommandFailed {
         long startNanos = System.nanoTime();
-        var _ = session.sendWithoutRetry(probe);
+        var _ = nodes.next().sendWithoutRetry(probe);
         return (System.nanoTime() - startNanos) / NANOS_PER_MILLI;
     }
 
     private void followProbes() {
-        try (session) {
+        try (nodes) {
             while (true) {
                 long startNanos = System.nanoTime();
                 Pause.millis(PROBE_INTERVAL_MILLIS);

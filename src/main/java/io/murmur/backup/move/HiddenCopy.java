@@ -56,17 +56,28 @@ final class HiddenCopy implements KeySink, AutoCloseable {
         this.source = source;
         this.cluster = cluster;
         this.session = cluster.session();
-        this.loader = new KeyLoader(cluster, true);
+        this.loader = KeyLoader.onAllNodes(cluster);
         this.check = check;
         this.members = members;
         this.out = out;
     }
 
+    /// Writes a key of the first pass, unless it is known to have changed. It is then copied later anyway.
     @Override
     public void add(DumpedKey key) throws CommandFailed, InterruptedException {
+        requireFit(key);
+        if (!members.hasChanged(key.key())) {
+            write(key);
+        }
+    }
+
+    private void requireFit(DumpedKey key) throws CommandFailed, InterruptedException {
         members.check();
         check.check(key);
         check.requireWhole(out);
+    }
+
+    private void write(DumpedKey key) throws CommandFailed, InterruptedException {
         throttle.admit(key);
         loader.add(key);
     }
@@ -109,7 +120,8 @@ final class HiddenCopy implements KeySink, AutoCloseable {
             Set<Key> absent = new LinkedHashSet<>(batch);
             Map<Key, Long> lastExpiries = new LinkedHashMap<>();
             source.read(batch, key -> {
-                add(key);
+                requireFit(key);
+                write(key);
                 lastExpiries.put(key.key(), Payloads.endOf(key));
             });
             finish();

@@ -8,9 +8,9 @@ import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import io.murmur.transport.redis.Resp;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,7 @@ final class Members implements AutoCloseable {
     private final long run;
     private final List<Member> members;
     private final Pace pace;
-    private final Set<Key> names = new LinkedHashSet<>();
+    private final Set<Key> names = ConcurrentHashMap.newKeySet();
     private final Thread poller = Thread.ofVirtual().unstarted(this::poll);
     private long nameBytes;
     private volatile long pauseEndNanos = System.nanoTime();
@@ -136,6 +136,11 @@ final class Members implements AutoCloseable {
             mayHaveIssuedTokens = true;
         }
         return Resp.number(fields.get(1), 0) == 1;
+    }
+
+    /// Returns true only if the next [#takeChanged] will return this key.
+    boolean hasChanged(Key key) {
+        return names.contains(key);
     }
 
     /// Returns the keys that have changed since the last call, up to the moment of this one.

@@ -108,8 +108,8 @@ public final class Mover {
             rate.begin();
             Layout.Namespace source = preflight.sourceIn(reader);
             KeyCheck check = preflight.newCheck(cluster, source, session);
-            var changedKeys = new NamedKeyReader(reader, source, throttle, run);
-            try (var rows = new HiddenRowCopy(cluster, target, run, source, check);
+            try (var changedKeys = new NamedKeyReader(cluster, reader, source, throttle, run);
+                    var rows = new HiddenRowCopy(cluster, target, run, source, check);
                     var copy = new HiddenCopy(
                             cluster.withHiddenCopy(target, run),
                             check,
