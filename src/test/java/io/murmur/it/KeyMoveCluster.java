@@ -38,7 +38,7 @@ final class KeyMoveCluster implements AutoCloseable {
 
     static final int NODES = 3;
 
-    /// The node that the commands talk to, which no fault hits.
+    /// The node that the commands talk to.
     static final int STABLE = 0;
 
     static final Duration LIMIT = Duration.ofMinutes(4);
@@ -126,6 +126,15 @@ final class KeyMoveCluster implements AutoCloseable {
 
     LocalCluster processes() {
         return processes;
+    }
+
+    /// Kills the nodes, and starts them with empty data directories.
+    void loseDisks(List<Integer> victims) throws IOException {
+        victims.forEach(processes::kill);
+        for (int node : victims) {
+            Files.move(nodes.get(node).data(), folder.resolve("lost-" + node));
+            processes.start(node);
+        }
     }
 
     InetSocketAddress address(int node) {

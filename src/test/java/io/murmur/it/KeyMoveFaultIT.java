@@ -10,7 +10,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.cluster.namespace.KeyMove.Phase;
 import io.murmur.it.KeyMoveCluster.Command;
+import io.murmur.lab.local.DevNode;
 import io.murmur.lab.proxy.FaultProxy;
+import io.murmur.server.http.status.PlanDocument;
 import io.murmur.testing.Await;
 import io.murmur.testing.Full;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,49 @@ final class KeyMoveFaultIT {
             proxy.isolate(VICTIM, false);
         }
         cluster.assertMoved(mover);
+    }
+
+    @Test
+    void continuesAfterItsOwnNodeRestartsAndAPortChanges() throws Exception {
+        try (var cluster = new KeyMoveCluster(folder, RAFT, List.of())) {
+            startWithStock(cluster);
+            moveAndRestart(cluster, TO_ACTIVE, KeyMoveCluster.STABLE, Map.of());
+            moveAndRestart(cluster, "protocol=raft", VICTIM, Map.of("MURMUR_PORTS_SINGLE", "0"));
+        }
+    }
+
+    private static void moveAndRestart(KeyMoveCluster cluster, String settings, int node, Map<String, String> variables)
+            throws IOException {
+        cluster.draft(settings);
+        // The mover looks for another port only after its timeout.
+        Command mover = cluster.start("plan commit --move-keys --timeout 40s");
+        assertTrue(cluster.awaitPhase(mover, Phase.COPYING), mover::toString);
+        mover.setFrozen(true);
+        cluster.processes().kill(node);
+        cluster.processes().start(node, variables);
+        mover.setFrozen(false);
+        cluster.assertMoved(mover);
+        new KeyMoveStock(cluster).assertIntact();
+    }
+
+    /// The pause cannot end without a majority of the stewards, and the hidden copy has lost its majority too.
+    @Test
+    void recoversFromALostMajorityInThePause() throws Exception {
+        try (var cluster = new KeyMoveCluster(folder, RAFT, List.of())) {
+            startWithStock(cluster);
+            Command mover = cluster.startMove("protocol=paxos");
+            assertTrue(cluster.awaitPhase(mover, Phase.PAUSED), mover::toString);
+            mover.kill();
+            cluster.loseDisks(List.of(1, 2));
+            String recover = "recover --accept-loss --nodes " + DevNode.nameOf(KeyMoveCluster.STABLE + 1);
+            await("recover succeeds", LIMIT, () -> cluster.start(recover).awaitExit() == 0);
+            new KeyMoveStock(cluster).assertIntact();
+
+            PlanDocument.Move move = cluster.plan().move();
+            cluster.assertMoved(cluster.start(move != null && move.isRunning() ? MOVE : "plan watch"));
+            assertEquals("paxos", protocolIn(cluster));
+            new KeyMoveStock(cluster).assertIntact();
+        }
     }
 
     /// Each node has a small file system of its own, which is mounted in a private namespace and ends with the node.
