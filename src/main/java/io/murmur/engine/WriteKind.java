@@ -85,10 +85,19 @@ public enum WriteKind {
 
     /// Returns whether a leaderless write carries an operation id with which an earlier attempt may have been sent.
     public static boolean mayBeRetry(Request write) {
+        return indexOfOption(write, "ID") > 0 && indexOfOption(write, "FIRST") < 0;
+    }
+
+    /// Returns the position of an option of `KV.SET` or `KV.DEL`. Returns -1 without it, and for other commands.
+    public static int indexOfOption(Request write, String name) {
         // The options follow the value of KV.SET, and the key of KV.DEL.
         int firstOption = write.is(0, "KV.SET") ? 3 : write.is(0, "KV.DEL") ? 2 : write.size();
-        return IntStream.range(firstOption, write.size()).anyMatch(index -> write.is(index, "ID"))
-                && IntStream.range(firstOption, write.size()).noneMatch(index -> write.is(index, "FIRST"));
+        for (int index = firstOption; index < write.size(); index++) {
+            if (write.is(index, name)) {
+                return index;
+            }
+        }
+        return -1;
     }
 
     /// Returns the position of the command that `command` wraps, or 0 if it is not a wrapper.

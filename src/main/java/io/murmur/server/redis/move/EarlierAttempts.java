@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the retries whose earlier attempt may have been executed before a move switched their namespace. The new
@@ -138,12 +137,8 @@ public final class EarlierAttempts {
 
     /// Returns no bytes unless the command is a `KV.SET` or `KV.DEL` with an id.
     private static byte[] idOptionOf(Request write) {
-        int firstOption = write.is(0, "KV.SET") ? 3 : write.is(0, "KV.DEL") ? 2 : write.size();
-        return IntStream.range(firstOption, write.size() - 1)
-                .filter(index -> write.is(index, "ID"))
-                .mapToObj(index -> write.bytesAt(index + 1))
-                .findFirst()
-                .orElse(Value.EMPTY.bytes());
+        int index = WriteKind.indexOfOption(write, "ID");
+        return index > 0 && index + 1 < write.size() ? write.bytesAt(index + 1) : Value.EMPTY.bytes();
     }
 
     /// A group takes any text as an id, and only an id with a recent time is likely to be a leaderless one.

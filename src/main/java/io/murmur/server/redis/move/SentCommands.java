@@ -68,7 +68,7 @@ public final class SentCommands {
                 && facts.state() == CommandState.SERVED
                 && (request.size() < CONDITION_SIZE_MIN
                         ? !changesDatabase(facts, request)
-                        : !decides(facts, request) && !choosesQuorum(facts, request));
+                        : !decides(facts, request) && !choosesQuorum(request));
     }
 
     /// The wrapped command is recorded by itself.
@@ -99,8 +99,10 @@ public final class SentCommands {
             boolean hasTrait = switch (trait) {
                 case NEEDS_GROUP -> facts.state() == CommandState.RAFT;
                 case DECIDES -> decides(facts, request) || facts.name().equals("WATCH");
-                case CHOOSES_QUORUM -> choosesQuorum(facts, request);
-                case SEVERAL_KEYS -> keys.size() > 1 && keys.stream().anyMatch(key -> !key.equals(keys.getFirst()));
+                case CHOOSES_QUORUM -> choosesQuorum(request);
+                case SEVERAL_KEYS ->
+                    changesDatabase(facts, request)
+                            || (keys.size() > 1 && keys.stream().anyMatch(key -> !key.equals(keys.getFirst())));
                 case SEVERAL_SLOTS ->
                     changesDatabase(facts, request)
                             || ((keys.size() > 1 || transaction != null)
@@ -124,7 +126,7 @@ public final class SentCommands {
                 .findFirst();
     }
 
-    /// The keys of another database are in other slots.
+    /// A key of another database is another key, in another slot.
     private static boolean changesDatabase(CommandFacts facts, Request request) {
         return facts.name().equals("MOVE")
                 || (facts.name().equals("COPY")
@@ -135,14 +137,8 @@ public final class SentCommands {
         return CommandKind.ofWrite(facts, request, true) == CommandKind.DECISION;
     }
 
-    private static boolean choosesQuorum(CommandFacts facts, Request request) {
-        int firstOption = facts.name().equals("KV.SET") ? 3 : facts.name().equals("KV.DEL") ? 2 : request.size();
-        for (int index = firstOption; index < request.size(); index++) {
-            if (request.is(index, "W")) {
-                return true;
-            }
-        }
-        return false;
+    private static boolean choosesQuorum(Request request) {
+        return WriteKind.indexOfOption(request, "W") > 0;
     }
 
     /// Returns the seconds since the recording began, and then for each use an array of its name and its traits.
