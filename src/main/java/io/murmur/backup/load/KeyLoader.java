@@ -109,20 +109,29 @@ public final class KeyLoader implements AutoCloseable {
         this.cluster = cluster;
         this.counter = counter;
         this.writer = writer;
-    }
-
-    /// Returns a loader that overwrites keys, and sends its batches to all nodes in turn. All must be reachable.
-    public static KeyLoader onAllNodes(TargetCluster cluster) {
-        KeyLoader loader = new KeyLoader(cluster, true);
-        loader.idleSessions.addAll(cluster.sessionsOnAllNodes());
-        loader.sessionCount = loader.idleSessions.size();
-        return loader;
+        if (cluster.isHiddenCopy()) {
+            // The nodes take turns. A move needs all of them anyway, whereas a restore may reach only one.
+            idleSessions.addAll(cluster.sessionsOnAllNodes());
+            sessionCount = idleSessions.size();
+        }
     }
 
     /// Returns a loader for fences in the form of [Fence#toEntry]. A fence that is already higher in the cluster
     /// stays unchanged, and counts as an existing key.
     public static KeyLoader forFences(TargetCluster cluster) {
         return new KeyLoader(cluster, new LoadCounter((_, _) -> {}), Fence::raise);
+    }
+
+    /// Returns a loader that sends a command such as `DEL` for each key, and ignores the values.
+    static KeyLoader forCommand(TargetCluster cluster, String command) {
+        return new KeyLoader(cluster, new LoadCounter((_, _) -> {}), (batch, session, _) -> {
+            List<TargetCommand> commands = batch.stream()
+                    .map(key -> TargetCommand.forKey(key.key(), command))
+                    .toList();
+            for (TargetSession.Result result : session.sendAll(commands)) {
+                TargetSession.throwIfError(command, result.reply());
+            }
+        });
     }
 
     /// Queues a key. Blocks while too many bytes are in flight. If the key has expired by the cluster's
@@ -144,9 +153,11 @@ public final class KeyLoader implements AutoCloseable {
     }
 
     private Batch batchFor(TargetNamespace namespace) {
-        return namespace.isRaft()
-                ? raftBatch
-                : namespace.isLeaderless() && cluster.hasPipelinedRestore() ? leaderlessBatch : serialBatch;
+        if (namespace.isRaft()) {
+            // A pipeline waits whenever it changes groups, which the changed keys of a move do at almost every key.
+            return cluster.isHiddenCopy() && !namespace.together() ? serialBatch : raftBatch;
+        }
+        return namespace.isLeaderless() && cluster.hasPipelinedRestore() ? leaderlessBatch : serialBatch;
     }
 
     private void dispatch(Batch batch) throws CommandFailed, InterruptedException {

@@ -1,5 +1,7 @@
 package io.murmur.backup.load;
 
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.util.List;
 
 /// The outcome of loading keys with a [KeyLoader].
@@ -37,5 +39,14 @@ public record LoadResult(
     /// Returns the total number of keys, regardless of their outcome.
     public long totalKeys() {
         return loaded + existed + expired + refused;
+    }
+
+    /// Throws if the cluster has refused a key.
+    public void requireAccepted() throws CommandFailed {
+        if (refused > 0) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "the cluster has refused " + refusals.getFirst().printable());
+        }
     }
 }

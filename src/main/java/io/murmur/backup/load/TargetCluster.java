@@ -186,6 +186,11 @@ public final class TargetCluster {
         return addresses;
     }
 
+    /// Returns whether the sessions write to the hidden copy of a move.
+    boolean isHiddenCopy() {
+        return moveRun != 0;
+    }
+
     /// Returns a new session, which connects on first use.
     public TargetSession session() {
         return sessionFrom(0);

@@ -146,7 +146,7 @@ public final class TargetSession implements AutoCloseable {
         var _ = sendOptional("KV.BACKUP", "BEGIN", task, detail);
     }
 
-    private static Reply throwIfError(String command, Reply reply) throws CommandFailed {
+    static Reply throwIfError(String command, Reply reply) throws CommandFailed {
         if (reply instanceof Reply.Failure failure) {
             throw new CommandFailed(ExitCode.FAILURE, "the cluster has refused " + command + ": " + failure.text());
         }

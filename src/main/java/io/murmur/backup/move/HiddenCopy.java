@@ -2,21 +2,18 @@ package io.murmur.backup.move;
 
 import io.murmur.backup.export.KeySink;
 import io.murmur.backup.export.NamedKeyReader;
+import io.murmur.backup.load.BulkCommand;
 import io.murmur.backup.load.KeyLoader;
-import io.murmur.backup.load.LoadResult;
 import io.murmur.backup.load.Payloads;
 import io.murmur.backup.load.TargetCluster;
-import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;
-import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -34,6 +31,8 @@ final class HiddenCopy implements KeySink, AutoCloseable {
     private final TargetCluster cluster;
     private final TargetSession session;
     private final KeyLoader loader;
+    private final BulkCommand deletes;
+    private final SortWindow window = new SortWindow();
     private final KeyCheck check;
     private final Members members;
     private final NamedKeyReader source;
@@ -56,7 +55,8 @@ final class HiddenCopy implements KeySink, AutoCloseable {
         this.source = source;
         this.cluster = cluster;
         this.session = cluster.session();
-        this.loader = KeyLoader.onAllNodes(cluster);
+        this.loader = new KeyLoader(cluster, true);
+        this.deletes = new BulkCommand(cluster, "DEL");
         this.check = check;
         this.members = members;
         this.out = out;
@@ -67,7 +67,10 @@ final class HiddenCopy implements KeySink, AutoCloseable {
     public void add(DumpedKey key) throws CommandFailed, InterruptedException {
         requireFit(key);
         if (!members.hasChanged(key.key())) {
-            write(key);
+            window.add(key);
+        }
+        while (window.isFull()) {
+            write(window.take());
         }
     }
 
@@ -91,18 +94,12 @@ final class HiddenCopy implements KeySink, AutoCloseable {
 
     /// Waits until all added keys are written.
     void finish() throws CommandFailed, InterruptedException {
-        requireLoaded(loader.finish());
+        while (!window.isEmpty()) {
+            write(window.take());
+        }
+        loader.finish().requireAccepted();
         rows.finish();
         check.requireWhole(out);
-    }
-
-    static void requireLoaded(LoadResult result) throws CommandFailed {
-        if (result.refused() > 0) {
-            throw new CommandFailed(
-                    ExitCode.FAILURE,
-                    "the new protocol has refused "
-                            + result.refusals().getFirst().printable());
-        }
     }
 
     /// Makes these keys equal to those of the source.
@@ -113,8 +110,10 @@ final class HiddenCopy implements KeySink, AutoCloseable {
         throttle.setOn(mayWait);
         boolean anyExists = rows.copyAgain(names);
         check.requireWhole(out);
-        List<Key> keys =
-                names.stream().filter(name -> !HiddenKeys.isHidden(name)).toList();
+        List<Key> keys = names.stream()
+                .filter(name -> !HiddenKeys.isHidden(name))
+                .sorted(Comparator.comparingLong(SortWindow::positionOf))
+                .toList();
         for (int from = 0; from < keys.size(); from += BATCH_KEYS) {
             List<Key> batch = keys.subList(from, Math.min(keys.size(), from + BATCH_KEYS));
             Set<Key> absent = new LinkedHashSet<>(batch);
@@ -128,20 +127,10 @@ final class HiddenCopy implements KeySink, AutoCloseable {
             // The loader skips a key that has expired, which would leave its earlier value in the copy.
             lastExpiries.values().removeIf(end -> end <= cluster.nowMillis());
             absent.removeAll(lastExpiries.keySet());
-            sendToEach(session, "DEL", absent);
+            deletes.send(absent);
             anyExists |= !lastExpiries.isEmpty();
         }
         return anyExists;
-    }
-
-    static void sendToEach(TargetSession session, String command, Collection<Key> keys)
-            throws CommandFailed, InterruptedException {
-        for (TargetSession.Result result : session.sendAll(
-                keys.stream().map(key -> TargetCommand.forKey(key, command)).toList())) {
-            if (result.reply() instanceof Reply.Failure failure) {
-                throw new CommandFailed(ExitCode.FAILURE, "the cluster has refused " + command + ": " + failure.text());
-            }
-        }
     }
 
     void loadScripts(List<String> scripts) throws CommandFailed, InterruptedException {
@@ -155,6 +144,7 @@ final class HiddenCopy implements KeySink, AutoCloseable {
     @Override
     public void close() {
         loader.close();
+        deletes.close();
         session.close();
     }
 }

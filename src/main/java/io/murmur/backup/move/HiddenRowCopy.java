@@ -2,6 +2,7 @@ package io.murmur.backup.move;
 
 import io.murmur.backup.archive.ReplyEntry;
 import io.murmur.backup.export.Layout;
+import io.murmur.backup.load.BulkCommand;
 import io.murmur.backup.load.Fence;
 import io.murmur.backup.load.KeyLoader;
 import io.murmur.backup.load.TargetCluster;
@@ -33,7 +34,7 @@ final class HiddenRowCopy implements AutoCloseable {
     private final Layout.Namespace source;
     private final boolean isTargetLeaderless;
     private final TargetSession visible;
-    private final TargetSession hidden;
+    private final BulkCommand unfence;
     private final KeyLoader fences;
     private final KeyCheck check;
 
@@ -49,7 +50,7 @@ final class HiddenRowCopy implements AutoCloseable {
         this.source = source;
         this.isTargetLeaderless = target.isLeaderless();
         this.visible = cluster.session();
-        this.hidden = copy.session();
+        this.unfence = new BulkCommand(copy, "KV.UNFENCE");
         this.fences = KeyLoader.forFences(copy);
         this.check = check;
     }
@@ -95,7 +96,7 @@ final class HiddenRowCopy implements AutoCloseable {
     /// Waits until all added rows are written.
     void finish() throws CommandFailed, InterruptedException {
         sendIds();
-        HiddenCopy.requireLoaded(fences.finish());
+        fences.finish().requireAccepted();
     }
 
     /// Copies the rows that may have changed. A Raft group notes their own names, and a Paxos group that of their key.
@@ -121,12 +122,9 @@ final class HiddenRowCopy implements AutoCloseable {
         List<Reply> replies = Resp.elements(visible.sendOrThrow(0, command.toArray()));
         if (hasFences) {
             // A client may have removed a fence, or have replaced it with a lower one.
-            HiddenCopy.sendToEach(
-                    hidden,
-                    "KV.UNFENCE",
-                    names.stream()
-                            .flatMap(name -> Stream.ofNullable(fencedKeyOf(name)))
-                            .toList());
+            unfence.send(names.stream()
+                    .flatMap(name -> Stream.ofNullable(fencedKeyOf(name)))
+                    .toList());
         }
         boolean anyExists = false;
         for (int i = 0; i < names.size(); i++) {
@@ -154,7 +152,7 @@ final class HiddenRowCopy implements AutoCloseable {
     @Override
     public void close() {
         fences.close();
-        hidden.close();
+        unfence.close();
         visible.close();
     }
 }

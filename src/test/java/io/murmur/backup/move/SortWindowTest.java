@@ -1,0 +1,54 @@
+package io.murmur.backup.move;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class SortWindowTest {
+
+    private static final Partitions PARTITIONS = new Partitions(256);
+
+    private final SortWindow window = new SortWindow();
+
+    private static DumpedKey key(int number, int valueBytes) {
+        return new DumpedKey(Key.of("key" + number), DumpedKey.NEVER, Value.ofOwned(new byte[valueBytes]));
+    }
+
+    @Test
+    void passesEveryKeyOnceAndRarelyChangesThePartition() {
+        List<DumpedKey> added =
+                IntStream.range(0, 50_000).mapToObj(number -> key(number, 10)).toList();
+        List<DumpedKey> taken = new ArrayList<>();
+        for (DumpedKey key : added) {
+            window.add(key);
+            while (window.isFull()) {
+                taken.add(window.take());
+            }
+        }
+        while (!window.isEmpty()) {
+            taken.add(window.take());
+        }
+        assertEquals(added.size(), taken.size());
+        assertEquals(Set.copyOf(added), Set.copyOf(taken));
+        long changes = IntStream.range(1, taken.size())
+                .filter(i -> PARTITIONS.of(taken.get(i).key())
+                        != PARTITIONS.of(taken.get(i - 1).key()))
+                .count();
+        assertTrue(changes < added.size() / 16, changes + " changes");
+    }
+
+    @Test
+    void isFullWithOneLargeValue() {
+        window.add(key(0, 2 << 20));
+        assertTrue(window.isFull());
+    }
+}
