@@ -15,9 +15,8 @@ record Forecast(long keys, long bytes) {
     private static final int KEY_OVERHEAD_BYTES = 60;
 
     // Three nodes and the mover reach about these rates on two shared cores.
-    private static final double BYTES_PER_SECOND = 15 << 20;
-    private static final double RAFT_KEYS_PER_SECOND = 6_000;
-    private static final double LEADERLESS_KEYS_PER_SECOND = 5_000;
+    private static final double BYTES_PER_SECOND = 10 << 20;
+    private static final double KEYS_PER_SECOND = 5_000;
     private static final double PAXOS_KEYS_PER_SECOND = 2_000;
 
     /// The time for the epochs of a move, and for the pause.
@@ -30,9 +29,7 @@ record Forecast(long keys, long bytes) {
     }
 
     double seconds(TargetNamespace target) {
-        double keysPerSecond = target.isRaft()
-                ? RAFT_KEYS_PER_SECOND
-                : target.isLeaderless() ? LEADERLESS_KEYS_PER_SECOND : PAXOS_KEYS_PER_SECOND;
+        double keysPerSecond = target.isRaft() || target.isLeaderless() ? KEYS_PER_SECOND : PAXOS_KEYS_PER_SECOND;
         return FIXED_SECONDS + keys / keysPerSecond + bytes / BYTES_PER_SECOND;
     }
 
