@@ -17,9 +17,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Destroys the disk of the node that leads `raft` while its clients write, replaces the node, and counts the
 /// acknowledged writes that are gone. Each write has a key of its own, so that no later write hides a loss.
@@ -27,13 +30,14 @@ public final class LostDisk implements Experiment {
 
     private static final int CONNECTIONS = 8;
     private static final long WRITE_MILLIS = 2_000;
-
-    private static final String NO_LOSS_NOTE =
-            " This time, other replicas had already fetched all passive writes. That is unlikely with longer round"
-                    + " trips, as in --profile usa.";
+    private static final long LAST_WRITE_SECONDS_MAX = 30;
 
     private static final Column ACKNOWLEDGED = new Column("acknowledged", "acknowledged writes", Unit.COUNT);
     private static final Column LOST = new Column("lost", "lost", Unit.COUNT);
+
+    /// A `passive` write that begins after the node's links are cut. Without it, a loss would depend on whether the
+    /// kill is faster than the other replicas.
+    private record LastWrite(AtomicBoolean isCut, CountDownLatch acknowledged) {}
 
     @Override
     public String activity() {
@@ -51,7 +55,6 @@ public final class LostDisk implements Experiment {
 
         List<Row> rows = new ArrayList<>();
         boolean isPassed = true;
-        boolean wasPassiveLucky = false;
         for (int i = 0; i < protocols.size(); i++) {
             int lost = Parallel.map(writes.get(i), ofConnection -> countLost(testbed, ofConnection)).stream()
                     .reduce(0, Integer::sum);
@@ -61,13 +64,12 @@ public final class LostDisk implements Experiment {
                             writes.get(i).stream().mapToInt(List::size).sum())
                     .with(LOST, lost));
             isPassed &= lost == 0 || protocols.get(i) == Protocol.PASSIVE;
-            wasPassiveLucky |= lost == 0 && protocols.get(i) == Protocol.PASSIVE;
         }
         return new TradeOff(
                 "lose-disk",
                 "A lost disk",
                 "The node in " + testbed.network().locations().get(victim) + " loses its disk while its clients write"
-                        + " new keys, and is then replaced." + (wasPassiveLucky ? NO_LOSS_NOTE : ""),
+                        + " new keys, and is then replaced. Its links fail just before its last write.",
                 List.of(ACKNOWLEDGED, LOST),
                 rows,
                 isPassed);
@@ -77,24 +79,35 @@ public final class LostDisk implements Experiment {
     private static List<List<List<Recorded>>> writeUntilKilled(Testbed testbed, List<Protocol> protocols, int victim)
             throws IOException, InterruptedException {
         ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+        LastWrite last =
+                new LastWrite(new AtomicBoolean(), new CountDownLatch(protocols.contains(Protocol.PASSIVE) ? 1 : 0));
         try {
             Future<List<List<List<Recorded>>>> writes = executor.submit(() -> Parallel.map(
                     protocols,
-                    protocol -> Parallel.times(CONNECTIONS, number -> write(testbed, protocol, victim, number))));
+                    protocol -> Parallel.times(CONNECTIONS, number -> write(testbed, protocol, victim, number, last))));
             Pause.millis(WRITE_MILLIS);
+            testbed.cluster().proxy().isolate(victim, true);
+            last.isCut().set(true);
+            var _ = last.acknowledged().await(LAST_WRITE_SECONDS_MAX, TimeUnit.SECONDS);
             testbed.cluster().kill(victim);
+            testbed.cluster().proxy().isolate(victim, false);
             return Parallel.resultOf(writes);
         } finally {
             executor.shutdownNow();
         }
     }
 
-    private static List<Recorded> write(Testbed testbed, Protocol protocol, int victim, int connection) {
+    private static List<Recorded> write(
+            Testbed testbed, Protocol protocol, int victim, int connection, LastWrite last) {
         List<Recorded> writes = new ArrayList<>();
         try (Client client = testbed.client(victim)) {
             while (testbed.cluster().isAlive(victim) && !Thread.currentThread().isInterrupted()) {
                 int number = writes.size() * CONNECTIONS + connection;
+                boolean wasCut = last.isCut().get();
                 writes.add(client.write(testbed.item(protocol, "disk", number), testbed.nextValue()));
+                if (wasCut && protocol == Protocol.PASSIVE && writes.getLast().isAcknowledged()) {
+                    last.acknowledged().countDown();
+                }
             }
         }
         return new Samples(writes).acknowledged();

@@ -11,12 +11,14 @@ import java.util.stream.Stream;
 /// replies.
 public final class CrashDuringWrites {
 
+    private static final int PINGS = 30;
+
     private CrashDuringWrites() {}
 
     /// Writes each item through the node, and kills the node. Returns the recorded writes.
     ///
     /// @param values supplies a new value for each write
-    /// @param sendMillis the time that the node gets to send its messages before it is killed
+    /// @param sendMillis the least time that the node gets to send its messages before it is killed
     public static List<Recorded> run(
             LocalCluster cluster, int node, List<Item> items, Supplier<String> values, long sendMillis)
             throws IOException, InterruptedException {
@@ -33,11 +35,12 @@ public final class CrashDuringWrites {
                 for (int i = 0; i < items.size(); i++) {
                     clients.get(i).send(items.get(i), values.get(), false);
                 }
-                // One thread of the node serves all connections. After two replies to PING, that thread has handled
-                // the writes.
-                clients.getLast().ping();
-                clients.getLast().ping();
-                Pause.millis(sendMillis);
+                // One thread of the node serves all connections. It has run at least once for each reply to PING, so
+                // a busy machine cannot use up the node's time.
+                for (int ping = 0; ping < PINGS; ping++) {
+                    clients.getLast().ping();
+                    Pause.millis(Math.ceilDiv(sendMillis, PINGS));
+                }
                 cluster.kill(node);
             });
             return clients.subList(0, items.size()).stream()
