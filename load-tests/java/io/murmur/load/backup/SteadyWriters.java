@@ -5,15 +5,13 @@ import io.murmur.load.target.RespClient;
 import io.murmur.tool.Parallel;
 import io.murmur.tool.Pause;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
 
 /// Clients that overwrite random keys at a fixed rate, never retry, and remember what they have written.
 ///
@@ -22,9 +20,10 @@ final class SteadyWriters {
 
     private static final int CLIENTS = 50;
     private static final int TIMEOUT_MILLIS = 120_000;
+    private static final int SIGNIFICANT_DIGITS = 3;
 
     /// The latencies of one period.
-    record Latencies(int writes, double p99Millis, double maxMillis) {
+    record Latencies(long writes, double p99Millis, double maxMillis) {
         @Override
         public String toString() {
             return String.format(Locale.ROOT, "%d writes; ms: p99 %.1f, maximum %.1f", writes, p99Millis, maxMillis);
@@ -32,55 +31,64 @@ final class SteadyWriters {
     }
 
     private final MurmurFleet fleet;
-    private final int keys;
     private final long intervalNanos;
-    private final Map<String, String> written = new ConcurrentHashMap<>();
+
+    /// The last value of each key, or 0. A map would fill the heap, and its collections would count as latency.
+    private final int[] written;
 
     SteadyWriters(MurmurFleet fleet, int keys, int writesPerSecond) {
         this.fleet = fleet;
-        this.keys = keys;
+        this.written = new int[keys];
         this.intervalNanos = TimeUnit.SECONDS.toNanos(CLIENTS) / writesPerSecond;
     }
 
     /// Writes until `isOver`. Any error ends the run.
     Latencies write(BooleanSupplier isOver) throws IOException, InterruptedException {
-        List<Long> nanos = Parallel.times(CLIENTS, client -> write(client, isOver)).stream()
-                .flatMap(List::stream)
-                .sorted()
-                .toList();
-        return new Latencies(nanos.size(), nanos.get(nanos.size() * 99 / 100) / 1e6, nanos.getLast() / 1e6);
+        Histogram nanos = new ConcurrentHistogram(SIGNIFICANT_DIGITS);
+        Parallel.times(CLIENTS, client -> {
+            write(client, isOver, nanos);
+            return client;
+        });
+        return new Latencies(nanos.getTotalCount(), nanos.getValueAtPercentile(99) / 1e6, nanos.getMaxValue() / 1e6);
     }
 
-    private List<Long> write(int client, BooleanSupplier isOver) throws IOException, InterruptedException {
-        List<Long> nanos = new ArrayList<>();
+    private void write(int client, BooleanSupplier isOver, Histogram nanos) throws IOException, InterruptedException {
         SplittableRandom random = new SplittableRandom();
-        try (RespClient connection = new RespClient(fleet.address(client % fleet.size()), TIMEOUT_MILLIS)) {
+        try (RespClient connection = connect(client)) {
             long dueNanos = System.nanoTime() + intervalNanos * client / CLIENTS;
             do {
                 // Each key has one writer, so its last value is known.
-                String key = "key" + (random.nextInt(keys / CLIENTS) * CLIENTS + client);
-                String value = String.format(Locale.ROOT, "%0100d", random.nextLong(Long.MAX_VALUE));
+                int key = random.nextInt(written.length / CLIENTS) * CLIENTS + client;
+                written[key] = random.nextInt(1, Integer.MAX_VALUE);
+                String value = valueOf(key);
                 Pause.until(dueNanos);
-                connection.expect("OK", "SET", key, value);
-                nanos.add(System.nanoTime() - dueNanos);
-                written.put(key, value);
+                connection.expect("OK", "SET", "key" + key, value);
+                nanos.recordValue(System.nanoTime() - dueNanos);
                 dueNanos += intervalNanos;
             } while (!isOver.getAsBoolean());
         }
-        return nanos;
+    }
+
+    private RespClient connect(int client) throws IOException {
+        return new RespClient(fleet.address(client % fleet.size()), TIMEOUT_MILLIS);
+    }
+
+    private String valueOf(int key) {
+        return String.format(Locale.ROOT, "%0100d", written[key]);
     }
 
     /// Throws unless each written key has its last value, and returns the number of these keys.
-    int verify() throws IOException, InterruptedException {
-        List<String> names = List.copyOf(written.keySet());
+    long verify() throws IOException, InterruptedException {
         Parallel.times(CLIENTS, client -> {
-            try (RespClient connection = new RespClient(fleet.address(client % fleet.size()), TIMEOUT_MILLIS)) {
-                for (int i = client; i < names.size(); i += CLIENTS) {
-                    connection.expect(Objects.requireNonNull(written.get(names.get(i))), "GET", names.get(i));
+            try (RespClient connection = connect(client)) {
+                for (int key = client; key < written.length; key += CLIENTS) {
+                    if (written[key] != 0) {
+                        connection.expect(valueOf(key), "GET", "key" + key);
+                    }
                 }
             }
             return client;
         });
-        return names.size();
+        return Arrays.stream(written).filter(value -> value != 0).count();
     }
 }
