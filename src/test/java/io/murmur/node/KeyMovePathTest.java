@@ -184,6 +184,27 @@ final class KeyMovePathTest {
         }
     }
 
+    /// Each tag has more keys than a page, so the mover reads further pages of several partitions at once.
+    @Test
+    void copiesEveryPageOfLargePartitions() throws Exception {
+        List<List<String>> tags = Stream.of("a", "b", "c", "d")
+                .map(tag -> IntStream.range(0, 600)
+                        .mapToObj(number -> "m:{" + tag + "}" + number)
+                        .toList())
+                .toList();
+        for (List<String> keys : tags) {
+            write(Stream.concat(Stream.of("MSET"), keys.stream().flatMap(key -> Stream.of(key, key)))
+                    .toArray(String[]::new));
+        }
+
+        move("protocol=raft", "").assertIs(0, "Copied 2400 keys");
+
+        for (List<String> keys : tags) {
+            String[] read = Stream.concat(Stream.of("MGET"), keys.stream()).toArray(String[]::new);
+            assertEquals(keys.stream().map(key -> '"' + key + '"').toList().toString(), nodes.ask(2, read));
+        }
+    }
+
     @Test
     void carriesBlockedClientsWatchesAndTokensAcrossTheSwitch() throws Exception {
         nodes.plan(1, "namespace misspelled access=read-only").assertIs(1, "no namespace misspelled, only default, m");

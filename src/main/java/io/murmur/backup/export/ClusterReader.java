@@ -172,13 +172,14 @@ public final class ClusterReader implements AutoCloseable {
     }
 
     /// Like [#read(KeySink, KeySink, KeySink)] for one namespace. A leaderless key is read from all its replicas.
-    public void readNamespace(Layout.Namespace namespace, KeySink sink, KeySink fenceSink, KeySink replySink)
+    public void readNamespace(
+            Layout.Namespace namespace, boolean givesWay, KeySink sink, KeySink fenceSink, KeySink replySink)
             throws IOException, CommandFailed, InterruptedException {
         fenceReader = new FenceReader(calls, throttle, fenceSink, new ReplyReader(calls, throttle, replySink));
         if (namespace.isRaft()) {
             readRaft(namespace, sink);
         } else {
-            try (MoveReads move = new MoveReads(cluster)) {
+            try (MoveReads move = new MoveReads(cluster, givesWay)) {
                 readPaged(namespace, sink, move);
             }
         }
@@ -213,10 +214,14 @@ public final class ClusterReader implements AutoCloseable {
 
     private void readPaged(Layout.Namespace namespace, KeySink sink, @Nullable MoveReads move)
             throws IOException, CommandFailed, InterruptedException {
-        PagedReader reader = new PagedReader(calls, layout, namespace, throttle, move);
+        PagedReader reader = new PagedReader(calls, layout, namespace, throttle, move != null);
         FenceReader paxosFences = namespace.groups().isEmpty() ? null : fenceReader;
         if (paxosFences == null || !paxosFences.replyReader().readPaxos(namespace, sink)) {
-            reader.read(sink);
+            if (move == null) {
+                reader.read(sink);
+            } else {
+                new InterleavedReader(reader, namespace.name(), move, throttle).read(sink);
+            }
         }
         if (paxosFences != null) {
             lastTokens.put(namespace.name(), paxosFences.readPaxosFences(namespace));

@@ -2,31 +2,68 @@ package io.murmur.backup.export;
 
 import io.murmur.backup.load.NodeRotation;
 import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.resp.Reply;
+import io.murmur.tool.CommandFailed;
+import io.murmur.transport.redis.Resp;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
-/// Chooses the node and the size for each read of a move. Not thread-safe.
+/// Sends the reads of a move to the nodes in turn, and chooses their size and number. Not thread-safe.
 ///
-/// Under load, a request mostly waits, so small keys are read in large batches. A backup cannot do that, because it
-/// does not notice when it delays clients.
+/// Under load, a request mostly waits, so small keys are read in large batches and on several nodes at once. A backup
+/// cannot do that, because it does not notice when it delays clients.
 final class MoveReads implements AutoCloseable {
 
     private static final int SMALL_KEYS_AT_ONCE = 256;
     private static final int SMALL_BYTES_MAX = 4 << 10;
+    private static final int REQUESTS_MAX = 3;
 
     private final NodeRotation nodes;
+    private final int requestsMax;
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private long smallKeysInARow;
 
-    MoveReads(TargetCluster cluster) {
+    /// @param givesWay whether the receiver of the keys slows down for the sake of clients
+    MoveReads(TargetCluster cluster, boolean givesWay) {
         this.nodes = new NodeRotation(cluster);
+        this.requestsMax = givesWay ? Math.min(REQUESTS_MAX, cluster.addresses().size()) : 1;
     }
 
-    TargetSession nextSession() {
-        return nodes.next();
+    /// Sends a request once. Its node must not be busy, so the caller must [#await] the replies in order, and have at
+    /// most [#requestsAtOnce] in flight.
+    Future<Reply> start(List<Object> words) {
+        TargetSession session = nodes.next();
+        List<TargetCommand> request = List.of(new TargetCommand(0, Resp.requestOf(words)));
+        return executor.submit(() -> session.sendWithoutRetry(request).getFirst());
+    }
+
+    static Reply await(Future<Reply> reply) throws CommandFailed, InterruptedException {
+        try {
+            return reply.get();
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof CommandFailed cause) {
+                throw cause;
+            }
+            throw new IllegalStateException("a read has failed", failed);
+        }
     }
 
     int keysAtOnce() {
-        return smallKeysInARow >= SMALL_KEYS_AT_ONCE ? SMALL_KEYS_AT_ONCE : PagedReader.CONCURRENT_READS;
+        return hasSmallKeys() ? SMALL_KEYS_AT_ONCE : PagedReader.CONCURRENT_READS;
+    }
+
+    int requestsAtOnce() {
+        return hasSmallKeys() ? requestsMax : 1;
+    }
+
+    private boolean hasSmallKeys() {
+        return smallKeysInARow >= SMALL_KEYS_AT_ONCE;
     }
 
     void onRead(DumpedKey key) {
@@ -35,6 +72,8 @@ final class MoveReads implements AutoCloseable {
 
     @Override
     public void close() {
+        executor.shutdownNow();
+        executor.close();
         nodes.close();
     }
 }

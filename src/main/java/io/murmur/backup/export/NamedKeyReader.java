@@ -10,7 +10,10 @@ import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import io.murmur.transport.redis.Resp;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /// Reads keys by name for a move of keys, with `KV.MOVE DUMP`. Not thread-safe.
@@ -18,6 +21,8 @@ public final class NamedKeyReader implements AutoCloseable {
 
     private static final int ATTEMPTS_MAX = 60;
     private static final long RETRY_MILLIS = 500;
+
+    private record Started(List<Key> keys, Future<Reply> reply) {}
 
     private final MoveReads move;
     private final BackupCalls calls;
@@ -28,7 +33,7 @@ public final class NamedKeyReader implements AutoCloseable {
 
     public NamedKeyReader(
             TargetCluster cluster, ClusterReader reader, Layout.Namespace namespace, ReadThrottle throttle, long run) {
-        this.move = new MoveReads(cluster);
+        this.move = new MoveReads(cluster, true);
         this.calls = new BackupCalls(reader.session());
         this.layout = reader.layout();
         this.namespace = namespace;
@@ -38,20 +43,31 @@ public final class NamedKeyReader implements AutoCloseable {
 
     /// Passes those of the keys that exist to `sink`, in any order.
     public void read(List<Key> keys, KeySink sink) throws IOException, CommandFailed, InterruptedException {
-        for (int from = 0; from < keys.size(); ) {
-            List<Key> batch = keys.subList(from, Math.min(keys.size(), from + move.keysAtOnce()));
-            from += batch.size();
-            List<Reply> replies = dump(batch);
+        Deque<Started> started = new ArrayDeque<>();
+        for (int from = 0; from < keys.size() || !started.isEmpty(); ) {
+            while (from < keys.size() && started.size() < move.requestsAtOnce()) {
+                List<Key> batch = keys.subList(from, Math.min(keys.size(), from + move.keysAtOnce()));
+                from += batch.size();
+                started.add(new Started(batch, move.start(requestFor(batch))));
+            }
+            List<Key> batch = started.element().keys();
+            List<Reply> replies = MoveReads.await(started.remove().reply()) instanceof Reply.Array(var elements)
+                    ? elements
+                    : dump(batch);
             for (int i = 0; i < batch.size(); i++) {
                 readOne(batch.get(i), replies.get(i), sink);
             }
         }
     }
 
+    private List<Object> requestFor(List<Key> keys) {
+        return Stream.<Object>concat(
+                        Stream.of("KV.MOVE", "DUMP", run), keys.stream().map(Key::bytes))
+                .toList();
+    }
+
     private List<Reply> dump(List<Key> keys) throws CommandFailed, InterruptedException {
-        Stream<Object> arguments =
-                Stream.concat(Stream.of("KV.MOVE", "DUMP", run), keys.stream().map(Key::bytes));
-        return Resp.elements(move.nextSession().sendOrThrow(0, arguments.toArray()));
+        return Resp.elements(calls.session().sendOrThrow(0, requestFor(keys).toArray()));
     }
 
     /// Retries a failed read by itself, because the keys may have been too large to be read together.
@@ -77,7 +93,7 @@ public final class NamedKeyReader implements AutoCloseable {
                 return false;
             }
         } else if (reply instanceof Reply.Int(var partition)) {
-            dumped = new PagedReader(calls, layout, namespace, throttle, move).readLarge(key.bytes(), (int) partition);
+            dumped = new PagedReader(calls, layout, namespace, throttle, true).readLarge(key.bytes(), (int) partition);
         }
         if (dumped != null) {
             move.onRead(dumped);

@@ -32,7 +32,7 @@ final class PagedReader {
     private final Layout layout;
     private final Layout.Namespace namespace;
     private final ReadThrottle throttle;
-    private final @Nullable MoveReads move;
+    private final boolean needsAllReplicas;
 
     /// The number of replicas that a read can skip and still see every acknowledged write. It is the write quorum
     /// minus one.
@@ -44,20 +44,20 @@ final class PagedReader {
     /// The highest value that [#skippedReplicas] was raised to so far.
     private int skippedReplicasMax;
 
-    /// @param move null unless the keys are read for a move, whose reads must fail rather than skip a replica
+    /// @param needsAllReplicas whether a read must fail rather than skip a replica
     PagedReader(
             BackupCalls calls,
             Layout layout,
             Layout.Namespace namespace,
             ReadThrottle throttle,
-            @Nullable MoveReads move) {
-        this.move = move;
+            boolean needsAllReplicas) {
+        this.needsAllReplicas = needsAllReplicas;
         this.calls = calls;
         this.layout = layout;
         this.namespace = namespace;
         this.throttle = throttle;
         String writeQuorum = namespace.setting("write-quorum");
-        this.skippableReplicas = writeQuorum.isEmpty() || move != null ? 0 : Integer.parseInt(writeQuorum) - 1;
+        this.skippableReplicas = writeQuorum.isEmpty() || needsAllReplicas ? 0 : Integer.parseInt(writeQuorum) - 1;
         this.skippedReplicas = skippableReplicas;
     }
 
@@ -66,20 +66,27 @@ final class PagedReader {
         return skippedReplicasMax > skippableReplicas;
     }
 
-    void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
-        int partCount = namespace.groups().isEmpty()
+    int partCount() {
+        return namespace.groups().isEmpty()
                 ? layout.partitions()
                 : namespace.groups().size();
-        for (int part = 0; part < partCount; part++) {
+    }
+
+    /// Returns the number of a part's partition or group.
+    long numberOf(int part) {
+        return namespace.groups().isEmpty() ? part : namespace.groups().get(part);
+    }
+
+    void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
+        for (int part = 0; part < partCount(); part++) {
             sink.beginPart(namespace.name(), part);
             // Start each part with the full quorum. An unreachable node may have returned, or may have no replica of
             // this part.
             skippedReplicas = skippableReplicas;
             // The cursor is the key hash at which the next page starts. After the last page, it is not an integer.
             for (Reply cursor = Replies.ZERO; cursor instanceof Reply.Int(var hash); ) {
-                throttle.beforePage(namespace.name(), part, partCount, hash);
-                List<Reply> page = Resp.elements(page(
-                        namespace.groups().isEmpty() ? part : namespace.groups().get(part), hash));
+                throttle.beforePage(namespace.name(), part, partCount(), hash);
+                List<Reply> page = Resp.elements(page(part, hash));
                 addAll(Resp.elements(page.get(1)), part, sink);
                 cursor = page.getFirst();
             }
@@ -87,17 +94,13 @@ final class PagedReader {
         }
     }
 
-    private void addAll(List<Reply> entries, int part, KeySink sink)
-            throws IOException, CommandFailed, InterruptedException {
+    void addAll(List<Reply> entries, int part, KeySink sink) throws IOException, CommandFailed, InterruptedException {
         for (Reply entry : entries) {
             List<Reply> fields = Resp.elements(entry);
             DumpedKey key =
                     fields.size() == 1 ? readLarge(BackupCalls.bytesOf(fields.getFirst()), part) : keyOf(fields);
             if (key != null) {
                 throttle.countKey(key);
-                if (move != null) {
-                    move.onRead(key);
-                }
                 sink.add(key);
             }
         }
@@ -155,10 +158,9 @@ final class PagedReader {
 
     /// Reads one page, with retries. After repeated errors, the node is asked to read one key at a time, because
     /// the keys may be too large to be read together.
-    private Reply page(long part, long hash) throws CommandFailed, InterruptedException {
-        BackupCalls first = move == null ? calls : new BackupCalls(move.nextSession());
-        int keysAtOnce = move == null ? CONCURRENT_READS : move.keysAtOnce();
-        Reply reply = first.sendOnce("KEYS", namespace.name(), part, hash, skippedReplicas, keysAtOnce);
+    Reply page(int index, long hash) throws CommandFailed, InterruptedException {
+        long part = numberOf(index);
+        Reply reply = calls.sendOnce("KEYS", namespace.name(), part, hash, skippedReplicas, CONCURRENT_READS);
         for (int attempts = 1; reply instanceof Reply.Failure && canSkipAnotherReplica(); attempts++) {
             // Skip another replica at once if an earlier page already had to. Otherwise retry for a while first.
             if (skippedReplicas < skippedReplicasMax || attempts % ATTEMPTS_PER_QUORUM == 0) {
@@ -177,7 +179,7 @@ final class PagedReader {
 
     private boolean canSkipAnotherReplica() {
         // Only a leaderless namespace has no groups.
-        return move == null
+        return !needsAllReplicas
                 && namespace.groups().isEmpty()
                 && layout.replicas() - skippedReplicas > Quorums.majorityOf(layout.replicas());
     }

@@ -52,9 +52,16 @@ public final class ReadThrottle {
     ///
     /// @param hash the key hash up to which the part has been read
     void beforePage(String namespace, int part, int partCount, long hash) throws InterruptedException {
-        // Keys are read in hash order. Scaling the unsigned hash to the range 0 to 1 gives the progress within the
-        // part.
-        fractionDone = (part + (hash >>> 1) * 0x1p-63) / partCount;
+        beforePage(namespace, (part + shareBefore(hash)) / partCount);
+    }
+
+    /// Returns the share of a part that precedes an unsigned key hash. Keys are read in hash order.
+    static double shareBefore(long hash) {
+        return (hash >>> 1) * 0x1p-63;
+    }
+
+    void beforePage(String namespace, double fraction) throws InterruptedException {
+        fractionDone = fraction;
         progress.show(() -> String.format(
                 Locale.ROOT,
                 "Reading namespace %s: %.0f %%. So far %,d keys, %.1f MiB",

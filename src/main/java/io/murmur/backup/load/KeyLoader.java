@@ -70,7 +70,7 @@ public final class KeyLoader implements AutoCloseable {
     private final Batch raftBatch = new Batch(64, 512, 8);
 
     /// The pending batch for leaderless namespaces. The commands of a pipeline share their messages and disk writes.
-    private final Batch leaderlessBatch = new Batch(128, 256, 8);
+    private final Batch leaderlessBatch;
 
     /// The pending batch for `paxos` namespaces, and for the leaderless ones of earlier releases. They execute only one
     /// `RESTORE` at a time per connection, so they need small batches and many connections.
@@ -109,6 +109,10 @@ public final class KeyLoader implements AutoCloseable {
         this.cluster = cluster;
         this.counter = counter;
         this.writer = writer;
+        // The clients of a moving namespace wait behind the batches, so each node gets only one at a time.
+        int connections =
+                cluster.isHiddenCopy() ? Math.clamp(cluster.addresses().size(), 2, 8) : 8;
+        this.leaderlessBatch = new Batch(128, 256, connections);
         if (cluster.isHiddenCopy()) {
             // The nodes take turns. A move needs all of them anyway, whereas a restore may reach only one.
             idleSessions.addAll(cluster.sessionsOnAllNodes());

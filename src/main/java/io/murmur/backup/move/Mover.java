@@ -118,7 +118,7 @@ public final class Mover {
                             rows,
                             rate,
                             progress::printLine)) {
-                reader.readNamespace(source, copy, rows::addFence, rows::addReplies);
+                reader.readNamespace(source, true, copy, rows::addFence, rows::addReplies);
                 copy.finish();
                 progress.printLine(
                         "Copied " + check.describeKeys() + ". The changed keys follow, and then the switch.");

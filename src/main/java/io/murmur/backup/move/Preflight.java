@@ -71,6 +71,7 @@ record Preflight(MovePlan plan, PlanDocument.Move move, Set<Loss> allowed, Progr
         try {
             reader.readNamespace(
                     sourceIn(reader),
+                    false,
                     key -> {
                         if (isOutOfTime.getAsBoolean()) {
                             throw new OutOfTime();

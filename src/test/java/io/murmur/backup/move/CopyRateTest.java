@@ -34,8 +34,20 @@ final class CopyRateTest {
     }
 
     @Test
+    void almostStopsWhileTheClusterIsBrieflySlow() {
+        probe(2_000, _ -> 2);
+        assertEquals(250, probe(200, _ -> 1_000));
+        assertEquals(CAPACITY, probe(200, _ -> 2));
+    }
+
+    @Test
     void keepsCopyingOnAClusterThatStaysSlow() {
-        probe(200, _ -> 2);
-        assertEquals(CAPACITY / 4, probe(500, _ -> 1_000), 10);
+        probe(2_000, _ -> 2);
+        probe(1_000, _ -> 1_000);
+        double copied = 0;
+        for (int i = 0; i < 1_000; i++) {
+            copied += probe(1, _ -> 1_000);
+        }
+        assertEquals(CAPACITY / 4, copied / 1_000, 10);
     }
 }
