@@ -5,7 +5,6 @@ import io.murmur.backup.export.Layout;
 import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.cluster.namespace.KeyMove;
-import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.tool.CommandFailed;
@@ -69,23 +68,32 @@ record CatchUp(
                         + shownLimit + " writes a second.");
             }
             long startNanos = System.nanoTime();
-            List<Key> keys;
+            List<ChangedNames.Chunk> keys;
             try (var _ = progress.showDuring(() -> "Asking all members for the changed keys")) {
                 keys = members.takeChanged();
             }
-            copy(keys, members.mayGiveWay(keys.size()));
+            copy(keys, members.mayGiveWay(countOf(keys)));
             long millis = millisSince(startNanos);
-            if (members.onRound(keys.size(), millis)) {
+            if (members.onRound(countOf(keys), millis)) {
                 return millis;
             }
         }
     }
 
+    private static long countOf(List<ChangedNames.Chunk> keys) {
+        return keys.stream().mapToLong(ChangedNames.Chunk::size).sum();
+    }
+
     /// Returns whether any of the keys exists.
-    private boolean copy(List<Key> keys, boolean mayWait) throws IOException, CommandFailed, InterruptedException {
-        try (var _ = progress.showDuring(() -> "Copying " + KeyNames.count(keys.size(), "changed key"))) {
-            return copy.copyAgain(keys, mayWait);
+    private boolean copy(List<ChangedNames.Chunk> keys, boolean mayWait)
+            throws IOException, CommandFailed, InterruptedException {
+        boolean anyExists = false;
+        try (var _ = progress.showDuring(() -> "Copying " + KeyNames.count(countOf(keys), "changed key"))) {
+            for (ChangedNames.Chunk chunk : keys) {
+                anyExists |= copy.copyAgain(chunk.read(), mayWait);
+            }
         }
+        return anyExists;
     }
 
     /// Copies the last changes. Returns false if the pause has ended first.
@@ -95,7 +103,7 @@ record CatchUp(
     /// round, because keys go on expiring.
     private boolean copyLastChanges(long pause) throws IOException, CommandFailed, InterruptedException {
         for (int round = 0; drain(pause); round++) {
-            List<Key> keys = members.takeChanged();
+            List<ChangedNames.Chunk> keys = members.takeChanged();
             boolean anyExists = copy(keys, false);
             if (keys.isEmpty() || (round > 0 && !anyExists)) {
                 nodes.ask("APPLIED", run);

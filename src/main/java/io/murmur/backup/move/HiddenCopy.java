@@ -76,6 +76,7 @@ final class HiddenCopy implements KeySink, AutoCloseable {
 
     private void requireFit(DumpedKey key) throws CommandFailed, InterruptedException {
         members.check();
+        members.onRead();
         check.check(key);
         check.requireWhole(out);
     }

@@ -4,14 +4,16 @@ import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
+import io.murmur.storage.failure.FileErrors;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import io.murmur.transport.redis.Resp;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// The mover's connections to all members. They collect the names of changed keys, and renew the leases for the pause
@@ -32,10 +34,10 @@ final class Members implements AutoCloseable {
     /// After this time without a request, a node proposes to end the pause.
     private static final long HOLD_LEASE_MILLIS = 3_000;
 
-    /// The share of the heap above which the collected names slow the writers down.
+    /// The share of the heap for the collected names.
     private static final int HEAP_DIVISOR = 8;
 
-    private static final int NAME_OVERHEAD_BYTES = 100;
+    private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
 
     private static final class Member {
         private final TargetSession session;
@@ -50,9 +52,11 @@ final class Members implements AutoCloseable {
     private final long run;
     private final List<Member> members;
     private final Pace pace;
-    private final Set<Key> names = ConcurrentHashMap.newKeySet();
+    private final ChangedNames names =
+            new ChangedNames(TEMPORARY, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+    private final AtomicLong keysRead = new AtomicLong();
     private final Thread poller = Thread.ofVirtual().unstarted(this::poll);
-    private long nameBytes;
+    private long emptyAtNanos = System.nanoTime();
     private volatile long pauseEndNanos = System.nanoTime();
     private volatile boolean mayHaveIssuedTokens;
     private volatile @Nullable Exception failure;
@@ -108,16 +112,33 @@ final class Members implements AutoCloseable {
     }
 
     private synchronized void collect() throws CommandFailed, InterruptedException {
-        long bytesBefore = nameBytes;
-        int countBefore = names.size();
         for (Member member : members) {
             for (boolean isLast = false; !isLast; ) {
                 isLast = collectPage(member);
+                spillIfFull();
             }
         }
-        if (nameBytes > bytesBefore && nameBytes > Runtime.getRuntime().maxMemory() / HEAP_DIVISOR) {
-            pace.slowDown(TimeUnit.SECONDS.toMillis(names.size() - countBefore) / POLL_MILLIS);
+    }
+
+    private void spillIfFull() throws CommandFailed {
+        try {
+            int count = names.spillIfFull();
+            if (count > 0) {
+                long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - emptyAtNanos);
+                pace.onMemoryFull(count, keysRead.get(), millis);
+                onEmptied();
+            }
+        } catch (IOException failed) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "the names of changed keys cannot be written to the temporary directory " + TEMPORARY + ": "
+                            + FileErrors.describe(failed));
         }
+    }
+
+    private void onEmptied() {
+        emptyAtNanos = System.nanoTime();
+        keysRead.set(0);
     }
 
     private boolean collectPage(Member member) throws CommandFailed, InterruptedException {
@@ -129,13 +150,17 @@ final class Members implements AutoCloseable {
             throw new NamesLost(reply instanceof Reply.Failure error ? error.message() : Resp.text(reply));
         }
         for (Reply name : Resp.elements(fields.getFirst())) {
-            Key key = Key.ofOwned(((Reply.Bulk) name).bytes());
-            nameBytes += names.add(key) ? NAME_OVERHEAD_BYTES + key.length() : 0;
+            names.add(Key.ofOwned(((Reply.Bulk) name).bytes()));
         }
         if (Resp.number(fields.get(2), 0) == 1) {
             mayHaveIssuedTokens = true;
         }
         return Resp.number(fields.get(1), 0) == 1;
+    }
+
+    /// Counts a key that the mover has read from the source.
+    void onRead() {
+        keysRead.incrementAndGet();
     }
 
     /// Returns true only if the next [#takeChanged] will return this key.
@@ -144,13 +169,11 @@ final class Members implements AutoCloseable {
     }
 
     /// Returns the keys that have changed since the last call, up to the moment of this one.
-    synchronized List<Key> takeChanged() throws CommandFailed, InterruptedException {
+    synchronized List<ChangedNames.Chunk> takeChanged() throws CommandFailed, InterruptedException {
         check();
         collect();
-        List<Key> changed = List.copyOf(names);
-        names.clear();
-        nameBytes = 0;
-        return changed;
+        onEmptied();
+        return names.take();
     }
 
     /// See [Pace#onRound].
@@ -183,6 +206,7 @@ final class Members implements AutoCloseable {
         poller.interrupt();
         synchronized (this) {
             members.forEach(member -> member.session.close());
+            names.close();
         }
     }
 }

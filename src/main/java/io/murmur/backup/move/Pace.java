@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 ///
 /// The limit halves whenever a round has not shrunk by a quarter. At its lowest value the pause begins anyway, so the
 /// rounds always end.
-
 final class Pace {
 
     static final long UNLIMITED = 0;
@@ -41,7 +40,7 @@ final class Pace {
     boolean onRound(long keys, long millis) {
         boolean wasAtFullSpeed = !hasGivenWay;
         hasGivenWay = mayGiveWay(keys);
-        boolean hasShrunk = keys < lastKeys - lastKeys / 4;
+        boolean hasShrunk = isClearlyFewer(keys, lastKeys);
         lastKeys = keys;
         if (keys == 0 || millis <= SHORT_ROUND_MILLIS || (!hasShrunk && writesPerSecond == 1)) {
             return true;
@@ -51,8 +50,22 @@ final class Pace {
         return false;
     }
 
+    /// Records that the names of changed keys have filled the mover's memory. Writers that outrun the copy are
+    /// slowed at once, because the round may be very long.
+    ///
+    /// @param readKeys how many keys the mover has read in the same time
+    void onMemoryFull(long changedKeys, long readKeys, long millis) {
+        if (!isClearlyFewer(changedKeys, readKeys)) {
+            slowDown(TimeUnit.SECONDS.toMillis(changedKeys) / Math.max(1, millis));
+        }
+    }
+
+    private static boolean isClearlyFewer(long keys, long otherKeys) {
+        return keys < otherKeys - otherKeys / 4;
+    }
+
     /// Halves the limit. The first limit is half of `keysPerSecond`, for all nodes together.
-    void slowDown(long keysPerSecond) {
+    private void slowDown(long keysPerSecond) {
         writesPerSecond = Math.max(1, (writesPerSecond == UNLIMITED ? keysPerSecond / nodes : writesPerSecond) / 2);
     }
 }

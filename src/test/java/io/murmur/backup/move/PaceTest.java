@@ -30,6 +30,18 @@ final class PaceTest {
     }
 
     @Test
+    void leavesSlowWritersAloneDuringALongCopy() {
+        pace.onMemoryFull(900_000, 4_000_000, 900_000);
+        assertEquals(Pace.UNLIMITED, pace.writesPerSecond());
+    }
+
+    @Test
+    void slowsWritersThatOutrunALongCopyBeforeItsRoundEnds() {
+        pace.onMemoryFull(900_000, 50_000, 9_000);
+        assertEquals(100_000 / 2 / 2, pace.writesPerSecond());
+    }
+
+    @Test
     void doesNotSlowWritersBecauseTheCopyHasGivenWay() {
         Pace giving = new Pace(3);
         assertTrue(giving.mayGiveWay(50_000));
