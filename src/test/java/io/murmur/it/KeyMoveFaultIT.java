@@ -179,6 +179,13 @@ final class KeyMoveFaultIT {
             mover.assertFailsWith("(DISKFULL|disk).*The move is cancelled");
             cluster.assertCancelled();
             assertEquals("raft", protocolIn(cluster));
+            cluster.draft(TO_ACTIVE);
+            await(
+                    "the check sees the full disk",
+                    () -> cluster.start("plan check").awaitExit() != 0);
+            cluster.start(MOVE).assertFailsWith("has room for .*--skip-disk-check");
+            cluster.start("plan check --skip-disk-check").assertSucceeds();
+            cluster.start("plan abort").assertSucceeds();
 
             Files.delete(filler);
             writers.awaitRound();

@@ -49,7 +49,7 @@ record Forecast(long keys, long bytes) {
                         ExitCode.FAILURE,
                         "the copy needs about " + Texts.bytes(bytesPerNode) + " on each node, but the disk of "
                                 + room.getKey() + " has room for " + Texts.bytes(Math.max(0, room.getValue()))
-                                + "; free some space, and run the command again");
+                                + "; free some space, or add --skip-disk-check if the values compress well");
             }
         }
     }

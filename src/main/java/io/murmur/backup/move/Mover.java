@@ -41,11 +41,18 @@ public final class Mover {
     private final Duration timeout;
     private final ProgressLine progress;
 
+    /// @param checksDisks whether to refuse a copy that seems too large for a disk
     /// @param timeout how long the move waits for a member
-    public Mover(MovePlan plan, PlanDocument.Move wanted, Set<Loss> allowed, Duration timeout, ProgressLine progress) {
+    public Mover(
+            MovePlan plan,
+            PlanDocument.Move wanted,
+            Set<Loss> allowed,
+            boolean checksDisks,
+            Duration timeout,
+            ProgressLine progress) {
         this.plan = plan;
         this.target = Preflight.targetOf(wanted);
-        this.preflight = new Preflight(plan, wanted, allowed, progress);
+        this.preflight = new Preflight(plan, wanted, allowed, checksDisks, progress);
         this.timeout = timeout;
         this.progress = progress;
     }

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /// Tells the operator what a move would do, and refuses one that cannot succeed. Changes nothing.
-record Preflight(MovePlan plan, PlanDocument.Move move, Set<Loss> allowed, ProgressLine progress) {
+record Preflight(MovePlan plan, PlanDocument.Move move, Set<Loss> allowed, boolean checksDisks, ProgressLine progress) {
 
     /// Ends a check whose time is over.
     private static final class OutOfTime extends RuntimeException {
@@ -92,7 +92,7 @@ record Preflight(MovePlan plan, PlanDocument.Move move, Set<Loss> allowed, Progr
         long bytes = forecast.bytesPerNode(
                 target, layout.replicas(), Math.max(1, status.members().size()));
         // The copy of an earlier run is deleted first, so the free space says little then.
-        if (!move.isRunning()) {
+        if (checksDisks && !move.isRunning()) {
             forecast.requireRoom(bytes, roomByNode(status));
         }
         progress.printLine("The copy needs about " + Texts.bytes(bytes) + " on each node, and should take about "

@@ -34,11 +34,14 @@ final class MoveOptions {
             description = "Allow a move to lose siblings, fences or feed.")
     private List<String> dropped = List.of();
 
+    @Option(names = "--skip-disk-check", description = "Begin a move although a disk seems too small for the copy.")
+    private boolean skipsDiskCheck;
+
     /// Returns what is wrong with the options, or null if they are valid.
     @Nullable
     String problemWith(String action) {
         if (!(movesKeys ? action.equals(PlanCommand.COMMIT) : action.equals(PlanCommand.CHECK))) {
-            return "--move-keys can be used only with commit, and --drop only with it or with check.";
+            return "--move-keys can be used only with commit. --drop and --skip-disk-check need it, or check.";
         }
         return allowed().size() == Set.copyOf(dropped).size()
                 ? null
@@ -69,7 +72,8 @@ final class MoveOptions {
             throw new CommandFailed(ExitCode.FAILURE, "the draft moves no keys; murmur plan shows it");
         }
         try (var access = new NodePlan(node, address, plan.cluster(), progress)) {
-            Mover mover = new Mover(access, Objects.requireNonNull(plan.move()), allowed(), node.timeout(), progress);
+            PlanDocument.Move move = Objects.requireNonNull(plan.move());
+            Mover mover = new Mover(access, move, allowed(), !skipsDiskCheck, node.timeout(), progress);
             if (movesKeys) {
                 mover.move();
             } else {
