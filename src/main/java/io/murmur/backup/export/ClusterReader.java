@@ -171,7 +171,9 @@ public final class ClusterReader implements AutoCloseable {
         }
     }
 
-    /// Like [#read(KeySink, KeySink, KeySink)] for one namespace. A leaderless key is read from all its replicas.
+    /// Like [#read(KeySink, KeySink, KeySink)] for one namespace. No replica of a leaderless key is left out.
+    ///
+    /// @param givesWay whether `sink` slows down for the sake of clients, which allows several requests at once
     public void readNamespace(
             Layout.Namespace namespace, boolean givesWay, KeySink sink, KeySink fenceSink, KeySink replySink)
             throws IOException, CommandFailed, InterruptedException {

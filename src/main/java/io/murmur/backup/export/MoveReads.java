@@ -8,6 +8,9 @@ import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.transport.redis.Resp;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -24,6 +27,14 @@ final class MoveReads implements AutoCloseable {
     private static final int SMALL_BYTES_MAX = 4 << 10;
     private static final int REQUESTS_MAX = 3;
 
+    /// Receives a reply, which may be an error, on the thread of the caller.
+    interface Receiver {
+        void accept(Reply reply) throws IOException, CommandFailed, InterruptedException;
+    }
+
+    private record InFlight(Future<Reply> reply, Receiver receiver) {}
+
+    private final Deque<InFlight> inFlight = new ArrayDeque<>();
     private final NodeRotation nodes;
     private final int requestsMax;
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
@@ -35,15 +46,28 @@ final class MoveReads implements AutoCloseable {
         this.requestsMax = givesWay ? Math.min(REQUESTS_MAX, cluster.addresses().size()) : 1;
     }
 
-    /// Sends a request once. Its node must not be busy, so the caller must [#await] the replies in order, and have at
-    /// most [#requestsAtOnce] in flight.
-    Future<Reply> start(List<Object> words) {
+    /// Sends a request once. First receives earlier replies until the next node has no request in flight.
+    void send(List<Object> words, Receiver receiver) throws IOException, CommandFailed, InterruptedException {
+        while (inFlight.size() >= (hasSmallKeys() ? requestsMax : 1)) {
+            receiveOldest();
+        }
         TargetSession session = nodes.next();
         List<TargetCommand> request = List.of(new TargetCommand(0, Resp.requestOf(words)));
-        return executor.submit(() -> session.sendWithoutRetry(request).getFirst());
+        inFlight.add(new InFlight(
+                executor.submit(() -> session.sendWithoutRetry(request).getFirst()), receiver));
     }
 
-    static Reply await(Future<Reply> reply) throws CommandFailed, InterruptedException {
+    boolean isIdle() {
+        return inFlight.isEmpty();
+    }
+
+    /// Waits for the reply to the oldest request, and passes it on. There must be one.
+    void receiveOldest() throws IOException, CommandFailed, InterruptedException {
+        InFlight oldest = inFlight.remove();
+        oldest.receiver().accept(await(oldest.reply()));
+    }
+
+    private static Reply await(Future<Reply> reply) throws CommandFailed, InterruptedException {
         try {
             return reply.get();
         } catch (ExecutionException failed) {
@@ -56,10 +80,6 @@ final class MoveReads implements AutoCloseable {
 
     int keysAtOnce() {
         return hasSmallKeys() ? SMALL_KEYS_AT_ONCE : PagedReader.CONCURRENT_READS;
-    }
-
-    int requestsAtOnce() {
-        return hasSmallKeys() ? requestsMax : 1;
     }
 
     private boolean hasSmallKeys() {

@@ -2,6 +2,7 @@ package io.murmur.backup.export;
 
 import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.TargetCluster;
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
@@ -10,10 +11,8 @@ import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import io.murmur.transport.redis.Resp;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /// Reads keys by name for a move of keys, with `KV.MOVE DUMP`. Not thread-safe.
@@ -21,8 +20,6 @@ public final class NamedKeyReader implements AutoCloseable {
 
     private static final int ATTEMPTS_MAX = 60;
     private static final long RETRY_MILLIS = 500;
-
-    private record Started(List<Key> keys, Future<Reply> reply) {}
 
     private final MoveReads move;
     private final BackupCalls calls;
@@ -41,22 +38,26 @@ public final class NamedKeyReader implements AutoCloseable {
         this.run = run;
     }
 
+    /// Returns the order in which the namespace stores its keys. Reading in this order loads each block only once.
+    public Comparator<Key> storageOrder() {
+        Partitions partitions = new Partitions(namespace.groups().size() == 1 ? 1 : layout.partitions());
+        return Comparator.<Key>comparingInt(partitions::of).thenComparing(Comparator.naturalOrder());
+    }
+
     /// Passes those of the keys that exist to `sink`, in any order.
     public void read(List<Key> keys, KeySink sink) throws IOException, CommandFailed, InterruptedException {
-        Deque<Started> started = new ArrayDeque<>();
-        for (int from = 0; from < keys.size() || !started.isEmpty(); ) {
-            while (from < keys.size() && started.size() < move.requestsAtOnce()) {
-                List<Key> batch = keys.subList(from, Math.min(keys.size(), from + move.keysAtOnce()));
-                from += batch.size();
-                started.add(new Started(batch, move.start(requestFor(batch))));
-            }
-            List<Key> batch = started.element().keys();
-            List<Reply> replies = MoveReads.await(started.remove().reply()) instanceof Reply.Array(var elements)
-                    ? elements
-                    : dump(batch);
-            for (int i = 0; i < batch.size(); i++) {
-                readOne(batch.get(i), replies.get(i), sink);
-            }
+        for (int from = 0; from < keys.size(); ) {
+            List<Key> batch = keys.subList(from, Math.min(keys.size(), from + move.keysAtOnce()));
+            from += batch.size();
+            move.send(requestFor(batch), reply -> {
+                List<Reply> replies = reply instanceof Reply.Array(var elements) ? elements : dump(batch);
+                for (int i = 0; i < batch.size(); i++) {
+                    readOne(batch.get(i), replies.get(i), sink);
+                }
+            });
+        }
+        while (!move.isIdle()) {
+            move.receiveOldest();
         }
     }
 

@@ -72,7 +72,8 @@ record CatchUp(
             try (var _ = progress.showDuring(() -> "Asking all members for the changed keys")) {
                 keys = members.takeChanged();
             }
-            copy(keys, members.mayGiveWay(countOf(keys)));
+            members.beginRound(countOf(keys));
+            copy(keys);
             long millis = millisSince(startNanos);
             if (members.onRound(countOf(keys), millis)) {
                 return millis;
@@ -85,12 +86,11 @@ record CatchUp(
     }
 
     /// Returns whether any of the keys exists.
-    private boolean copy(List<ChangedNames.Chunk> keys, boolean mayWait)
-            throws IOException, CommandFailed, InterruptedException {
+    private boolean copy(List<ChangedNames.Chunk> keys) throws IOException, CommandFailed, InterruptedException {
         boolean anyExists = false;
         try (var _ = progress.showDuring(() -> "Copying " + KeyNames.count(countOf(keys), "changed key"))) {
             for (ChangedNames.Chunk chunk : keys) {
-                anyExists |= copy.copyAgain(chunk.read(), mayWait);
+                anyExists |= copy.copyAgain(chunk.read());
             }
         }
         return anyExists;
@@ -104,7 +104,7 @@ record CatchUp(
     private boolean copyLastChanges(long pause) throws IOException, CommandFailed, InterruptedException {
         for (int round = 0; drain(pause); round++) {
             List<ChangedNames.Chunk> keys = members.takeChanged();
-            boolean anyExists = copy(keys, false);
+            boolean anyExists = copy(keys);
             if (keys.isEmpty() || (round > 0 && !anyExists)) {
                 nodes.ask("APPLIED", run);
                 return true;

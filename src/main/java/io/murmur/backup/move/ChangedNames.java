@@ -7,6 +7,9 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Key;
+import io.murmur.storage.failure.FileErrors;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -79,10 +82,19 @@ final class ChangedNames implements AutoCloseable {
     }
 
     /// Moves the names to the file if their memory is full, and returns how many it has moved.
-    int spillIfFull() throws IOException {
-        if (bytes <= bytesMax) {
-            return 0;
-        } else if (file == null) {
+    int spillIfFull() throws CommandFailed {
+        try {
+            return bytes > bytesMax ? spill() : 0;
+        } catch (IOException failed) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "the names of changed keys cannot be written to the temporary directory " + directory + ": "
+                            + FileErrors.describe(failed));
+        }
+    }
+
+    private int spill() throws IOException {
+        if (file == null) {
             // On Unix this removes the file's name at once, so a killed mover leaves nothing behind.
             file = FileChannel.open(Files.createTempFile(directory, "murmur-move", null), READ, WRITE, DELETE_ON_CLOSE);
         }

@@ -33,7 +33,6 @@ final class CopyThrottle implements AutoCloseable {
     private final Thread prober = Thread.ofVirtual().unstarted(this::followProbes);
     private volatile double keysPerSecond;
     private long dueNanos = System.nanoTime();
-    private boolean isOn = true;
     private CopyRate rate = new CopyRate(0);
 
     CopyThrottle(TargetCluster cluster, String namespace, long run) {
@@ -73,19 +72,17 @@ final class CopyThrottle implements AutoCloseable {
         }
     }
 
-    void setOn(boolean on) {
-        isOn = on;
-    }
-
     /// Waits until it is the turn of a key. Even a large key waits at most a second, because a Raft leader gives up a
     /// cut that is not read.
-    void admit(DumpedKey key) throws InterruptedException {
+    ///
+    /// @param givesWay false to only count the key
+    void admit(DumpedKey key, boolean givesWay) throws InterruptedException {
         int keys = 1 + key.payload().length() / BYTES_PER_KEY;
         copied.addAndGet(keys);
         long now = System.nanoTime();
-        dueNanos = (now - dueNanos > SLACK_NANOS || !isOn ? now - SLACK_NANOS : dueNanos)
+        dueNanos = (now - dueNanos > SLACK_NANOS || !givesWay ? now - SLACK_NANOS : dueNanos)
                 + (long) (Math.min(1, keys / keysPerSecond) * NANOS_PER_SECOND);
-        if (isOn && dueNanos - now > SLACK_NANOS) {
+        if (givesWay && dueNanos - now > SLACK_NANOS) {
             Pause.until(dueNanos);
         }
     }

@@ -7,13 +7,13 @@ import io.murmur.backup.load.KeyLoader;
 import io.murmur.backup.load.Payloads;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;
 import io.murmur.tool.CommandFailed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,13 +26,13 @@ import java.util.function.Consumer;
 final class HiddenCopy implements KeySink, AutoCloseable {
 
     /// The most changed keys that are copied together.
-    private static final int BATCH_KEYS = 4_096;
+    private static final int BATCH_KEYS = 32_768;
 
     private final TargetCluster cluster;
     private final TargetSession session;
     private final KeyLoader loader;
     private final BulkCommand deletes;
-    private final SortWindow window = new SortWindow();
+    private final SortWindow window;
     private final KeyCheck check;
     private final Members members;
     private final NamedKeyReader source;
@@ -44,12 +44,14 @@ final class HiddenCopy implements KeySink, AutoCloseable {
     /// @param cluster the cluster with the hidden copy in place of the namespace
     HiddenCopy(
             TargetCluster cluster,
+            Partitions partitions,
             KeyCheck check,
             Members members,
             NamedKeyReader source,
             HiddenRowCopy rows,
             CopyThrottle throttle,
             Consumer<String> out) {
+        this.window = new SortWindow(partitions);
         this.rows = rows;
         this.throttle = throttle;
         this.source = source;
@@ -67,8 +69,12 @@ final class HiddenCopy implements KeySink, AutoCloseable {
     public void add(DumpedKey key) throws CommandFailed, InterruptedException {
         requireFit(key);
         if (!members.hasChanged(key.key())) {
-            window.add(key);
+            queue(key);
         }
+    }
+
+    private void queue(DumpedKey key) throws CommandFailed, InterruptedException {
+        window.add(key);
         while (window.isFull()) {
             write(window.take());
         }
@@ -82,7 +88,7 @@ final class HiddenCopy implements KeySink, AutoCloseable {
     }
 
     private void write(DumpedKey key) throws CommandFailed, InterruptedException {
-        throttle.admit(key);
+        throttle.admit(key, members.givesWay());
         loader.add(key);
     }
 
@@ -105,15 +111,13 @@ final class HiddenCopy implements KeySink, AutoCloseable {
 
     /// Makes these keys equal to those of the source.
     ///
-    /// @param mayWait whether the copy may give way to clients
     /// @return whether any of the keys exists
-    boolean copyAgain(List<Key> names, boolean mayWait) throws IOException, CommandFailed, InterruptedException {
-        throttle.setOn(mayWait);
+    boolean copyAgain(List<Key> names) throws IOException, CommandFailed, InterruptedException {
         boolean anyExists = rows.copyAgain(names);
         check.requireWhole(out);
         List<Key> keys = names.stream()
                 .filter(name -> !HiddenKeys.isHidden(name))
-                .sorted(Comparator.comparingLong(SortWindow::positionOf))
+                .sorted(source.storageOrder())
                 .toList();
         for (int from = 0; from < keys.size(); from += BATCH_KEYS) {
             List<Key> batch = keys.subList(from, Math.min(keys.size(), from + BATCH_KEYS));
@@ -121,7 +125,7 @@ final class HiddenCopy implements KeySink, AutoCloseable {
             Map<Key, Long> lastExpiries = new LinkedHashMap<>();
             source.read(batch, key -> {
                 requireFit(key);
-                write(key);
+                queue(key);
                 lastExpiries.put(key.key(), Payloads.endOf(key));
             });
             finish();

@@ -4,12 +4,10 @@ import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
-import io.murmur.storage.failure.FileErrors;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import io.murmur.transport.redis.Resp;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -121,18 +119,11 @@ final class Members implements AutoCloseable {
     }
 
     private void spillIfFull() throws CommandFailed {
-        try {
-            int count = names.spillIfFull();
-            if (count > 0) {
-                long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - emptyAtNanos);
-                pace.onMemoryFull(count, keysRead.get(), millis);
-                onEmptied();
-            }
-        } catch (IOException failed) {
-            throw new CommandFailed(
-                    ExitCode.FAILURE,
-                    "the names of changed keys cannot be written to the temporary directory " + TEMPORARY + ": "
-                            + FileErrors.describe(failed));
+        int count = names.spillIfFull();
+        if (count > 0) {
+            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - emptyAtNanos);
+            pace.onMemoryFull(count, keysRead.get(), millis);
+            onEmptied();
         }
     }
 
@@ -181,9 +172,14 @@ final class Members implements AutoCloseable {
         return pace.onRound(keys, millis);
     }
 
-    /// See [Pace#mayGiveWay].
-    synchronized boolean mayGiveWay(long keys) {
-        return pace.mayGiveWay(keys);
+    /// See [Pace#beginRound].
+    synchronized void beginRound(long keys) {
+        pace.beginRound(keys);
+    }
+
+    /// See [Pace#givesWay]. Does not wait for a member.
+    boolean givesWay() {
+        return pace.givesWay();
     }
 
     synchronized long writesPerSecond() {

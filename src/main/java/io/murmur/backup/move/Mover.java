@@ -9,6 +9,7 @@ import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.cluster.namespace.KeyMove;
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
@@ -119,6 +120,7 @@ public final class Mover {
                     var rows = new HiddenRowCopy(cluster, target, run, source, check);
                     var copy = new HiddenCopy(
                             cluster.withHiddenCopy(target, run),
+                            new Partitions(reader.layout().partitions()),
                             check,
                             members,
                             changedKeys,

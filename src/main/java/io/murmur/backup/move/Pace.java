@@ -21,6 +21,7 @@ final class Pace {
     private long writesPerSecond = UNLIMITED;
     private long lastKeys = Long.MAX_VALUE;
     private boolean hasGivenWay;
+    private volatile boolean givesWay = true;
 
     Pace(int nodes) {
         this.nodes = nodes;
@@ -31,8 +32,17 @@ final class Pace {
         return writesPerSecond;
     }
 
-    /// Returns whether the next round may be slowed for the sake of clients. It must not be the reason for a limit.
-    boolean mayGiveWay(long keys) {
+    /// Returns whether the copy slows down for the sake of clients, as the first pass does. Any thread may call this.
+    boolean givesWay() {
+        return givesWay;
+    }
+
+    void beginRound(long keys) {
+        givesWay = mayGiveWay(keys);
+    }
+
+    /// Giving way must not be the reason for a limit.
+    private boolean mayGiveWay(long keys) {
         return writesPerSecond == UNLIMITED && keys >= LARGE_ROUND_KEYS && keys <= lastKeys / 2;
     }
 
@@ -40,6 +50,7 @@ final class Pace {
     boolean onRound(long keys, long millis) {
         boolean wasAtFullSpeed = !hasGivenWay;
         hasGivenWay = mayGiveWay(keys);
+        givesWay = false;
         boolean hasShrunk = isClearlyFewer(keys, lastKeys);
         lastKeys = keys;
         if (keys == 0 || millis <= SHORT_ROUND_MILLIS || (!hasShrunk && writesPerSecond == 1)) {
@@ -50,12 +61,17 @@ final class Pace {
         return false;
     }
 
-    /// Records that the names of changed keys have filled the mover's memory. Writers that outrun the copy are
-    /// slowed at once, because the round may be very long.
+    /// Records that the names of changed keys have filled the mover's memory. If writers outrun the copy, it stops
+    /// giving way. If they still do, they are slowed at once, because the round may be very long.
     ///
     /// @param readKeys how many keys the mover has read in the same time
     void onMemoryFull(long changedKeys, long readKeys, long millis) {
-        if (!isClearlyFewer(changedKeys, readKeys)) {
+        if (isClearlyFewer(changedKeys, readKeys)) {
+            return;
+        }
+        if (givesWay) {
+            givesWay = false;
+        } else {
             slowDown(TimeUnit.SECONDS.toMillis(changedKeys) / Math.max(1, millis));
         }
     }

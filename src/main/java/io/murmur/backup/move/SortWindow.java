@@ -1,5 +1,6 @@
 package io.murmur.backup.move;
 
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -9,21 +10,28 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /// Reorders a stream of keys within a window, so that successive keys mostly belong to the same partition. A pipeline
-/// to a `raft` namespace with several groups waits at each change of the group. Not thread-safe.
+/// to a `raft` namespace with several groups waits at each change of the group, and a leaderless replica has to read
+/// other blocks. Not thread-safe.
 ///
-/// The keys leave by ascending position, and after the highest one the next sweep begins.
+/// The keys leave by ascending position, and after the highest one the next sweep begins. Those of one partition keep
+/// their order.
 final class SortWindow {
 
-    private static final int KEYS_MAX = 4_096;
-    private static final int BYTES_MAX = 1 << 20;
+    private static final int KEYS_MAX = 16_384;
+    private static final int BYTES_MAX = 4 << 20;
 
+    private final Partitions partitions;
     private final TreeMap<Long, ArrayDeque<DumpedKey>> keysByPosition = new TreeMap<>();
     private long position;
     private int keys;
     private long bytes;
 
-    static long positionOf(Key key) {
-        return (long) key.database() << Integer.SIZE | key.slot();
+    SortWindow(Partitions partitions) {
+        this.partitions = partitions;
+    }
+
+    private long positionOf(Key key) {
+        return (long) key.database() << Integer.SIZE | partitions.of(key);
     }
 
     void add(DumpedKey key) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Key;
+import io.murmur.tool.CommandFailed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ final class ChangedNamesTest {
                 .collect(Collectors.toSet());
     }
 
-    private static void addAll(ChangedNames names, Set<Key> keys) throws IOException {
+    private static void addAll(ChangedNames names, Set<Key> keys) throws CommandFailed {
         for (Key key : keys) {
             names.add(key);
             var _ = names.spillIfFull();
@@ -51,7 +52,7 @@ final class ChangedNamesTest {
     }
 
     @Test
-    void returnsEachNameInTheRoundInWhichItChanged() throws IOException {
+    void returnsEachNameInTheRoundInWhichItChanged() throws Exception {
         try (var names = new ChangedNames(directory, BYTES_MAX)) {
             addAll(names, keys(0, 105));
             List<ChangedNames.Chunk> first = names.take();
@@ -66,7 +67,7 @@ final class ChangedNamesTest {
     }
 
     @Test
-    void forgetsANameOnceItIsTaken() throws IOException {
+    void forgetsANameOnceItIsTaken() throws Exception {
         Key key = keys(0, 1).iterator().next();
         try (var names = new ChangedNames(directory, BYTES_MAX)) {
             names.add(key);
@@ -77,12 +78,14 @@ final class ChangedNamesTest {
     }
 
     @Test
-    void needsNoFileForAFewKeysThatChangeOften() throws IOException {
-        try (var names = new ChangedNames(directory.resolve("missing"), BYTES_MAX)) {
+    void needsNoFileForAFewKeysThatChangeOften() throws CommandFailed {
+        Path missing = directory.resolve("missing");
+        try (var names = new ChangedNames(missing, BYTES_MAX)) {
             for (int i = 0; i < 100; i++) {
                 addAll(names, keys(0, 5));
             }
-            assertThrows(IOException.class, () -> addAll(names, keys(0, 20)));
+            var failed = assertThrows(CommandFailed.class, () -> addAll(names, keys(0, 20)));
+            assertTrue(String.valueOf(failed.getMessage()).contains("directory " + missing + ": "), failed::toString);
         }
     }
 }

@@ -32,11 +32,16 @@ final class PaceTest {
     @Test
     void leavesSlowWritersAloneDuringALongCopy() {
         pace.onMemoryFull(900_000, 4_000_000, 900_000);
+        assertTrue(pace.givesWay());
         assertEquals(Pace.UNLIMITED, pace.writesPerSecond());
     }
 
     @Test
     void slowsWritersThatOutrunALongCopyBeforeItsRoundEnds() {
+        assertTrue(pace.givesWay());
+        pace.onMemoryFull(900_000, 50_000, 9_000);
+        assertFalse(pace.givesWay());
+        assertEquals(Pace.UNLIMITED, pace.writesPerSecond());
         pace.onMemoryFull(900_000, 50_000, 9_000);
         assertEquals(100_000 / 2 / 2, pace.writesPerSecond());
     }
@@ -44,9 +49,12 @@ final class PaceTest {
     @Test
     void doesNotSlowWritersBecauseTheCopyHasGivenWay() {
         Pace giving = new Pace(3);
-        assertTrue(giving.mayGiveWay(50_000));
+        giving.beginRound(50_000);
+        assertTrue(giving.givesWay());
         assertFalse(giving.onRound(50_000, 50_000));
-        assertFalse(giving.mayGiveWay(50_000));
+        assertFalse(giving.givesWay(), "the round in a pause must not give way");
+        giving.beginRound(50_000);
+        assertFalse(giving.givesWay());
         assertFalse(giving.onRound(50_000, 50_000));
         assertEquals(Pace.UNLIMITED, giving.writesPerSecond());
         assertFalse(giving.onRound(50_000, 50_000));

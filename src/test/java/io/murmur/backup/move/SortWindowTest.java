@@ -17,7 +17,7 @@ final class SortWindowTest {
 
     private static final Partitions PARTITIONS = new Partitions(256);
 
-    private final SortWindow window = new SortWindow();
+    private final SortWindow window = new SortWindow(PARTITIONS);
 
     private static DumpedKey key(int number, int valueBytes) {
         return new DumpedKey(Key.of("key" + number), DumpedKey.NEVER, Value.ofOwned(new byte[valueBytes]));
@@ -26,7 +26,7 @@ final class SortWindowTest {
     @Test
     void passesEveryKeyOnceAndRarelyChangesThePartition() {
         List<DumpedKey> added =
-                IntStream.range(0, 50_000).mapToObj(number -> key(number, 10)).toList();
+                IntStream.range(0, 100_000).mapToObj(number -> key(number, 10)).toList();
         List<DumpedKey> taken = new ArrayList<>();
         for (DumpedKey key : added) {
             window.add(key);
@@ -43,12 +43,12 @@ final class SortWindowTest {
                 .filter(i -> PARTITIONS.of(taken.get(i).key())
                         != PARTITIONS.of(taken.get(i - 1).key()))
                 .count();
-        assertTrue(changes < added.size() / 16, changes + " changes");
+        assertTrue(changes < added.size() / 64, changes + " changes");
     }
 
     @Test
     void isFullWithOneLargeValue() {
-        window.add(key(0, 2 << 20));
+        window.add(key(0, 8 << 20));
         assertTrue(window.isFull());
     }
 }
