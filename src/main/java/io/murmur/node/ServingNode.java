@@ -205,6 +205,7 @@ final class ServingNode implements AutoCloseable {
                 member.prefixSearch(),
                 live,
                 replicas.capacities(),
+                settings.resources(),
                 node -> context.spareDiskBytesOf(known, node));
         figures.start(epochs);
         actors.schedulePeriodically(Sentinel.TICK_INTERVAL, redisServer.sentinel()::tick);

@@ -54,7 +54,9 @@ final class KeyMovePathTest {
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
-        nodes = new OperatedNodes(folder, "murmur.redis.command-timeout = 3 s, murmur.namespaces.m.protocol = active")
+        nodes = new OperatedNodes(
+                        folder,
+                        "murmur { redis.command-timeout = 3 s, node.memory = 512 MiB, namespaces.m.protocol = active }")
                 .keepingPorts()
                 .form(3, "");
         nodes.awaitFeature("key-moves");
@@ -148,7 +150,7 @@ final class KeyMovePathTest {
     @Test
     void keepsEveryWriteOnTheWayThroughAllProtocols() throws Exception {
         writeEveryType();
-        nodes.plan(1, "namespace m protocol=raft").assertIs(0, "--move-keys");
+        nodes.plan(1, "namespace m protocol=raft").assertIs(0, "! The namespace m has only the smallest cache");
         nodes.plan(1, "commit").assertIs(1, "murmur plan commit --move-keys");
         nodes.plan(1, "abort").assertIs(0, "Nothing is planned");
         String digest = nodes.ask(1, "SCRIPT", "LOAD", "return 42").replace("\"", "");

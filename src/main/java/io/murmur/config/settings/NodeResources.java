@@ -43,7 +43,7 @@ public record NodeResources(
     }
 
     /// Returns a warning if the cluster has a namespace whose kind of protocol got no share of the memory, or else
-    /// null. This happens if the namespace is not in this node's configuration, because `murmur plan` created it.
+    /// null. This happens if `murmur plan` has created the namespace, or has changed its protocol.
     public @Nullable String warningFor(Namespaces agreed) {
         if (memory == null) {
             return null;
@@ -51,8 +51,8 @@ public record NodeResources(
         for (Namespace namespace : agreed.all()) {
             if (!(namespace.isLeaderless() ? memory.isForLeaderless() : memory.isForConsensus())) {
                 return "The namespace " + namespace.name() + " has only the smallest cache, because " + MemoryPlan.KEY
-                        + " is divided among the protocols in this node's configuration. Add the namespace with its"
-                        + " protocol to murmur.namespaces, and restart the node";
+                        + " is divided among the protocols in this node's configuration. State its protocol under"
+                        + " murmur.namespaces on every node, and restart them one by one";
             }
         }
         return null;

@@ -15,6 +15,7 @@ import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.config.settings.ClusterRules;
 import io.murmur.config.settings.DiskDemand;
+import io.murmur.config.settings.NodeResources;
 import io.murmur.machine.NodeId;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.Texts;
@@ -42,14 +43,17 @@ final class PlanReport {
     private final long replicaBytes;
     private final long bytesPerSecondMax;
     private final Capacities capacities;
+    private final NodeResources resources;
     private final Function<NodeId, OptionalLong> spareDiskBytes;
 
     PlanReport(
             EpochHost host,
             long bytesPerSecondMax,
             Capacities capacities,
+            NodeResources resources,
             Function<NodeId, OptionalLong> spareDiskBytes) {
         this.capacities = capacities;
+        this.resources = resources;
         this.spareDiskBytes = spareDiskBytes;
         this.host = host;
         this.formed = host.formed();
@@ -88,6 +92,7 @@ final class PlanReport {
                                 host.selfRepairWarningsOf(preview),
                                 PreferredLeaders.warningsOf(preview),
                                 diskWarningsOf(preview),
+                                cacheWarningsOf(preview),
                                 pauseWarnings(),
                                 LinkPlans.notesOf(formed, preview))
                         .flatMap(List::stream)
@@ -103,11 +108,21 @@ final class PlanReport {
                 : List.of();
     }
 
+    private static Namespaces plannedNamespacesOf(FormedCluster preview) {
+        Planning.Plan plan = preview.planning().plan();
+        return ClusterRules.namespacesOf(plan == null ? preview.rules() : plan.rules());
+    }
+
+    private List<String> cacheWarningsOf(FormedCluster preview) {
+        return Stream.ofNullable(resources.warningFor(plannedNamespacesOf(preview)))
+                .toList();
+    }
+
     /// Returns a warning for the first node whose disk is too small for the size limits at the end of the plan.
     private List<String> diskWarningsOf(FormedCluster preview) {
         Planning.Plan plan = preview.planning().plan();
         PartitionMap target = plan == null ? preview.partitionMap() : plan.target();
-        Namespaces namespaces = ClusterRules.namespacesOf(plan == null ? preview.rules() : plan.rules());
+        Namespaces namespaces = plannedNamespacesOf(preview);
         for (FormedCluster.Member member : preview.members()) {
             OptionalLong spareBytes = spareDiskBytes.apply(member.node());
             double share = (double) target.partitionsOf(member.node()).size()

@@ -13,6 +13,7 @@ import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.config.settings.ClusterRules;
 import io.murmur.config.settings.NodeAddress;
+import io.murmur.config.settings.NodeResources;
 import io.murmur.machine.ByteRate;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.FeedNames;
@@ -47,6 +48,7 @@ public final class Plans implements PlanService {
     private final PrefixSearch search;
     private final ByteRate rate;
     private final Capacities capacities;
+    private final NodeResources resources;
     private final Function<NodeId, OptionalLong> spareDiskBytes;
 
     /// @param rate the maximum rate at which a node may fetch data
@@ -58,8 +60,10 @@ public final class Plans implements PlanService {
             PrefixSearch search,
             ByteRate rate,
             Capacities capacities,
+            NodeResources resources,
             Function<NodeId, OptionalLong> spareDiskBytes) {
         this.capacities = capacities;
+        this.resources = resources;
         this.spareDiskBytes = spareDiskBytes;
         this.host = host;
         this.links = links;
@@ -75,7 +79,7 @@ public final class Plans implements PlanService {
 
     @Override
     public PlanDocument currentPlan() {
-        return new PlanReport(host, rate.perSecond(), capacities, spareDiskBytes).build();
+        return new PlanReport(host, rate.perSecond(), capacities, resources, spareDiskBytes).build();
     }
 
     @Override
