@@ -12,6 +12,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -186,8 +187,19 @@ final class ScanMachine implements ParentRequest {
         if (pendingReads == 0) {
             List<Key> keys = new ArrayList<>(page.keys());
             keys.removeIf(keysWithoutValue::contains);
-            ticket.answer(new Outcome.Listed(keys, page.nextHash(), page.last()), out);
+            ticket.answer(new Outcome.Listed(keys, page.nextHash(), page.last(), agreedKeysOf(page)), out);
         }
+    }
+
+    private Set<Key> agreedKeysOf(MergedPage page) {
+        Set<Key> agreed = new HashSet<>();
+        if (parameters.operation() instanceof ClientOperation.List list
+                && list.readQuorum() > 0
+                && pages.keySet().containsAll(target.replicas())) {
+            agreed.addAll(page.keys());
+            page.uncertainKeys().forEach(agreed::remove);
+        }
+        return agreed;
     }
 
     @Override

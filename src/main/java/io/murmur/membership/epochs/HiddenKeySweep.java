@@ -126,7 +126,7 @@ public final class HiddenKeySweep {
     private boolean sweep(KeyMove move, ClientOperation.List first, Outcome firstPage) {
         boolean isEmpty = true;
         Outcome page = firstPage;
-        while (page instanceof Outcome.Listed(var keys, var nextHash, var isLast)) {
+        while (page instanceof Outcome.Listed(var keys, var nextHash, var isLast, _)) {
             Namespaces current = namespaces.current();
             if (!move.equals(current.move())) {
                 throw new CancellationException();

@@ -177,7 +177,7 @@ public final class PrefixSearch {
                 page = new Outcome.Listed(List.of(), 0, false);
             }
             while (true) {
-                if (!(page instanceof Outcome.Listed(var keys, var cursor, var isLast))
+                if (!(page instanceof Outcome.Listed(var keys, var cursor, var isLast, _))
                         || !shouldContinue.getAsBoolean()) {
                     return Steps.KeySearchResult.UNKNOWN;
                 } else if (keys.stream().anyMatch(isWanted)) {

@@ -197,6 +197,26 @@ class ScanPageTest {
         assertEquals(0, coordinator.inFlight());
     }
 
+    @Test
+    void reportsAgreementOnlyIfAllReplicasHaveTheSameObject() {
+        Key agreed = KEYS.get(0);
+        Key missed = KEYS.get(1);
+        long ofTwo = correlationOf(submit(new ClientOperation.List(0, 0, 100, 0, 2)));
+        reply(A, rows(ofTwo, Visibility.LIVING, agreed));
+        assertEquals(listed(agreed), reply(C, rows(ofTwo, Visibility.LIVING, agreed)));
+
+        long ofAll = correlationOf(submit(new ClientOperation.List(0, 0, 100, 0, 3)));
+        reply(A, rows(ofAll, Visibility.LIVING, agreed));
+        reply(B, rows(ofAll, Visibility.LIVING, agreed, missed));
+        List<Output<Outcome>> asked = reply(C, rows(ofAll, Visibility.LIVING, agreed, missed));
+        long ofMissed =
+                requests(ReplicaRequest.Read.class, asked).getFirst().routing().correlation();
+        held(B, ofMissed, object(B, 1, "v"));
+        held(C, ofMissed, object(B, 1, "v"));
+        List<Output<Outcome>> last = held(A, ofMissed, object(B, 1, "v"));
+        assertEquals(answered(new Outcome.Listed(List.of(agreed, missed), 0, true, Set.of(agreed))), last);
+    }
+
     private List<Output<Outcome>> held(NodeId from, long correlation, StoredObject object) {
         return reply(from, new ReplicaReply.Held(correlation, object));
     }

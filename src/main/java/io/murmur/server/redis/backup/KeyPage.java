@@ -66,7 +66,7 @@ final class KeyPage {
     /// page), and the keys in ascending order.
     void readAndReply(int databases, long fromHash) {
         MergedPages pages = new MergedPages(databases, outcome -> {
-            if (outcome instanceof Outcome.Listed(var keys, var nextPageHash, var isLast)) {
+            if (outcome instanceof Outcome.Listed(var keys, var nextPageHash, var isLast, _)) {
                 read(
                         keys.stream().filter(source::includes).toList(),
                         isLast ? Replies.NULL : Reply.number(nextPageHash));

@@ -15,7 +15,7 @@ final class OutcomeWeight {
             case Outcome.Read(var object) ->
                 (long) OVERHEAD_BYTES * object.siblings().size() + object.valueBytes();
             case Outcome.LookedUp(var element, _) -> OVERHEAD_BYTES + (long) element.valueBytes();
-            case Outcome.Listed(var keys, _, _) -> {
+            case Outcome.Listed(var keys, _, _, _) -> {
                 long weight = 0;
                 for (Key key : keys) {
                     weight += OVERHEAD_BYTES + (long) key.length();

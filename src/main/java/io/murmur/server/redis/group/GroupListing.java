@@ -122,7 +122,7 @@ public final class GroupListing {
                 list,
                 timeoutMs,
                 (outcome, _) -> onPage.accept(
-                        hasCopy && outcome instanceof Outcome.Listed(var keys, var nextHash, var isLast)
+                        hasCopy && outcome instanceof Outcome.Listed(var keys, var nextHash, var isLast, _)
                                 ? new Outcome.Listed(
                                         keys.stream()
                                                 .filter(key ->
@@ -149,7 +149,7 @@ public final class GroupListing {
 
     private void countVisible(ClientOperation.List list, long earlierKeys, int timeoutMs, Sum sum) {
         listVisible(list, timeoutMs, outcome -> {
-            if (!(outcome instanceof Outcome.Listed(var keys, var nextHash, var isLast))) {
+            if (!(outcome instanceof Outcome.Listed(var keys, var nextHash, var isLast, _))) {
                 sum.add(outcome);
             } else if (isLast) {
                 long[] counts = new long[Key.DATABASES];

@@ -177,7 +177,7 @@ final class KeyWalk {
             if (i > 0) {
                 slot = partitions.firstSlotOf(nextPartitions.get(i));
             }
-            if (!(pages.get(i) instanceof Outcome.Listed(var keys, var nextHash, var isLastPage))) {
+            if (!(pages.get(i) instanceof Outcome.Listed(var keys, var nextHash, var isLastPage, _))) {
                 isRetryingAlone = true;
                 if (pages.size() == 1) {
                     visitor.onFailure(pages.get(i));

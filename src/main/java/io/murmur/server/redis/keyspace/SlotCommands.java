@@ -74,7 +74,7 @@ final class SlotCommands {
         }
 
         private void onPage(Outcome outcome) {
-            if (!(outcome instanceof Outcome.Listed(var keys, var nextHash, var isLastPage))) {
+            if (!(outcome instanceof Outcome.Listed(var keys, var nextHash, var isLastPage, _))) {
                 call.answer(FailureReplies.of(outcome));
                 return;
             }

@@ -38,7 +38,7 @@ final class OutcomeField {
                 context.writeTo(out);
                 Fields.writeFlag(hasWritten, out);
             }
-            case Outcome.Listed(var keys, var nextHash, var isLastPage) -> {
+            case Outcome.Listed(var keys, var nextHash, var isLastPage, _) -> {
                 Fields.writeKeys(keys, out.u8(LISTED));
                 Fields.writeFlag(isLastPage, out.i64(nextHash));
             }
