@@ -57,7 +57,8 @@ public final class BackupCost implements Callable<Integer> {
     @Option(
             names = "--moves",
             description = "Instead moves the keys from raft to active and back, under 1,000 writes a second, and"
-                    + " compares that with a backup under the same load and its restore into an idle cluster.")
+                    + " compares that with a backup and its restore into a second cluster. The restore runs once"
+                    + " beside those writes, and once alone.")
     private boolean measuresMoves;
 
     @Option(

@@ -28,15 +28,19 @@ record MoveCost(Programs programs, Findings findings) {
 
     private record Beside(Programs.Result result, SteadyWriters.Latencies clients) {}
 
-    /// @param backupSeconds the time of a backup just before the move, or 0
-    private record Move(double backupSeconds, SteadyWriters.Latencies before, Beside during) {}
+    /// The times of a backup just before a move, and of its restore into a second cluster while the clients go on.
+    private record Alternative(double backupSeconds, double restoreSeconds) {
+        static final Alternative NONE = new Alternative(0, 0);
+    }
+
+    private record Move(Alternative alternative, SteadyWriters.Latencies before, Beside during) {}
 
     /// @param factor how many times as many keys the second cluster has, or 1 for no second cluster
     void measure(int keys, int factor) throws IOException, InterruptedException, ExecutionException {
         List<Move> moves = moveAndBack(keys, true);
         List<Double> times = new ArrayList<>();
         for (int i = 0; i < TARGETS.size(); i++) {
-            double seconds = moves.get(i).backupSeconds() + restore(TARGETS.get(i));
+            double seconds = moves.get(i).alternative().backupSeconds() + restoreAlone(TARGETS.get(i));
             times.add(moves.get(i).during().result().seconds() / seconds);
         }
         List<Move> larger = factor == 1 ? List.of() : moveAndBack(keys * factor, false);
@@ -48,7 +52,12 @@ record MoveCost(Programs programs, Findings findings) {
                     1.5,
                     i -> longestWaitOf(larger.get(i)) / longestWaitOf(moves.get(i)));
         }
-        row("time against a backup and its restore", 1.2, times::get);
+        row("time against a backup and its restore", 1.2, i -> {
+            Alternative alternative = moves.get(i).alternative();
+            return moves.get(i).during().result().seconds()
+                    / (alternative.backupSeconds() + alternative.restoreSeconds());
+        });
+        row("the same if the restore has the machine to itself", 1.2, times::get);
         row(
                 "99th percentile against before",
                 5,
@@ -85,12 +94,7 @@ record MoveCost(Programs programs, Findings findings) {
                     programs.report("deletion of the source", programs.murmur(fleet, "plan", "watch"));
                 }
                 writeFor(writers, WARM_UP_SECONDS);
-                double backupSeconds = backsUp
-                        ? beside(writers, "backup", () -> programs.murmur(fleet, "backup", "--to", backupFor(target)))
-                                .result()
-                                .seconds()
-                        : 0;
-                moves.add(move(fleet, writers, target, backupSeconds));
+                moves.add(move(fleet, writers, target, backsUp ? copy(fleet, writers, target) : Alternative.NONE));
                 findings.say(writers.verify() + " written keys have their last values");
             }
             // The rows of the source would still be counted one by one, which takes long with many keys.
@@ -104,7 +108,16 @@ record MoveCost(Programs programs, Findings findings) {
         return moves;
     }
 
-    private Move move(MurmurFleet fleet, SteadyWriters writers, String target, double backupSeconds)
+    private Alternative copy(MurmurFleet fleet, SteadyWriters writers, String target)
+            throws IOException, InterruptedException, ExecutionException {
+        Beside backup = beside(writers, "backup", () -> programs.murmur(fleet, "backup", "--to", backupFor(target)));
+        try (MurmurFleet second = programs.start("second-" + target, target)) {
+            Beside restore = beside(writers, "restore into " + target, () -> restore(second, target));
+            return new Alternative(backup.result().seconds(), restore.result().seconds());
+        }
+    }
+
+    private Move move(MurmurFleet fleet, SteadyWriters writers, String target, Alternative alternative)
             throws IOException, InterruptedException, ExecutionException {
         programs.murmur(fleet, "plan", "namespace", "default", "protocol=" + target);
         SteadyWriters.Latencies before = writeFor(writers, BASELINE_SECONDS);
@@ -118,7 +131,7 @@ record MoveCost(Programs programs, Findings findings) {
                 .lines()
                 .filter(line -> line.matches("(Switched|Clients|Copied|The pause|The copy).*"))
                 .forEach(findings::say);
-        return new Move(backupSeconds, before, during);
+        return new Move(alternative, before, during);
     }
 
     private static SteadyWriters.Latencies writeFor(SteadyWriters writers, int seconds)
@@ -140,10 +153,13 @@ record MoveCost(Programs programs, Findings findings) {
         return programs.data().resolve("backup-for-" + target).toString();
     }
 
-    private double restore(String target) throws IOException, InterruptedException {
+    private Programs.Result restore(MurmurFleet fleet, String target) throws IOException, InterruptedException {
+        return programs.murmur(fleet, "restore", "--from", backupFor(target));
+    }
+
+    private double restoreAlone(String target) throws IOException, InterruptedException {
         try (MurmurFleet fleet = programs.start("restored-" + target, target)) {
-            return programs.report(
-                            "restore into " + target, programs.murmur(fleet, "restore", "--from", backupFor(target)))
+            return programs.report("restore into " + target + ", alone", restore(fleet, target))
                     .seconds();
         }
     }

@@ -6,10 +6,12 @@ import io.murmur.tool.Parallel;
 import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -19,6 +21,7 @@ import org.HdrHistogram.Histogram;
 final class SteadyWriters {
 
     private static final int CLIENTS = 50;
+    private static final int READS_AT_ONCE = 16;
     private static final int TIMEOUT_MILLIS = 120_000;
     private static final int SIGNIFICANT_DIGITS = 3;
 
@@ -81,14 +84,23 @@ final class SteadyWriters {
     long verify() throws IOException, InterruptedException {
         Parallel.times(CLIENTS, client -> {
             try (RespClient connection = connect(client)) {
-                for (int key = client; key < written.length; key += CLIENTS) {
-                    if (written[key] != 0) {
-                        connection.expect(valueOf(key), "GET", "key" + key);
-                    }
+                int[] keys = IntStream.iterate(client, key -> key < written.length, key -> key + CLIENTS)
+                        .filter(key -> written[key] != 0)
+                        .toArray();
+                for (int from = 0; from < keys.length; from += READS_AT_ONCE) {
+                    verify(connection, Arrays.copyOfRange(keys, from, Math.min(keys.length, from + READS_AT_ONCE)));
                 }
             }
             return client;
         });
         return Arrays.stream(written).filter(value -> value != 0).count();
+    }
+
+    private void verify(RespClient connection, int[] keys) throws IOException {
+        connection.sendAll(
+                Arrays.stream(keys).mapToObj(key -> List.of("GET", "key" + key)).toList());
+        for (int key : keys) {
+            connection.expectNext(valueOf(key), "GET key" + key);
+        }
     }
 }
