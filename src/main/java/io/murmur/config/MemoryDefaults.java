@@ -159,12 +159,14 @@ final class MemoryDefaults {
         checkHeapLimits(warnings);
         // An explicit cache is the operator's own decision about that kind of protocol.
         boolean isStorageChosen = values.isChosen(STORAGE_CACHE);
+        // The smallest node has nothing to divide.
+        boolean isForBoth = isStorageChosen || memoryBytes == MEMORY_BYTES_MIN;
         return new MemoryPlan(
                 memoryBytes,
                 heapBytes,
                 jvmOptions(),
-                hasLeaderless || isStorageChosen,
-                hasConsensus || isStorageChosen || values.isChosen(CONSENSUS_CACHE),
+                hasLeaderless || isForBoth,
+                hasConsensus || isForBoth || values.isChosen(CONSENSUS_CACHE),
                 warnings);
     }
 

@@ -56,7 +56,7 @@ final class KeyMovePathTest {
     void start(@TempDir Path folder) throws Exception {
         nodes = new OperatedNodes(
                         folder,
-                        "murmur { redis.command-timeout = 3 s, node.memory = 512 MiB, namespaces.m.protocol = active }")
+                        "murmur { redis.command-timeout = 3 s, node.memory = 576 MiB, namespaces.m.protocol = active }")
                 .keepingPorts()
                 .form(3, "");
         nodes.awaitFeature("key-moves");

@@ -111,6 +111,7 @@ final class MemorySettingsTest {
         assertTrue(mixed.storage().cacheBytes() > 3 * GIB / 4);
         assertTrue(mixed.resources().consensusCacheBytes() > 3 * GIB / 4);
         assertNull(mixed.resources().warningFor(raft.namespaces()));
+        assertNull(load("node.memory = 512 MiB").resources().warningFor(mixed.namespaces()));
         String warning = String.valueOf(active.resources().warningFor(mixed.namespaces()));
         assertTrue(warning.startsWith("The namespace jobs has only the smallest cache"), warning);
     }
