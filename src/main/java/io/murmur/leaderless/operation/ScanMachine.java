@@ -12,7 +12,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -191,15 +191,15 @@ final class ScanMachine implements ParentRequest {
         }
     }
 
-    private Set<Key> agreedKeysOf(MergedPage page) {
-        Set<Key> agreed = new HashSet<>();
+    private List<Key> agreedKeysOf(MergedPage page) {
         if (parameters.operation() instanceof ClientOperation.List list
                 && list.readQuorum() > 0
                 && pages.keySet().containsAll(target.replicas())) {
-            agreed.addAll(page.keys());
-            page.uncertainKeys().forEach(agreed::remove);
+            return page.keys().stream()
+                    .filter(key -> Collections.binarySearch(page.uncertainKeys(), key) < 0)
+                    .toList();
         }
-        return agreed;
+        return List.of();
     }
 
     @Override

@@ -214,7 +214,7 @@ class ScanPageTest {
         held(B, ofMissed, object(B, 1, "v"));
         held(C, ofMissed, object(B, 1, "v"));
         List<Output<Outcome>> last = held(A, ofMissed, object(B, 1, "v"));
-        assertEquals(answered(new Outcome.Listed(List.of(agreed, missed), 0, true, Set.of(agreed))), last);
+        assertEquals(answered(new Outcome.Listed(List.of(agreed, missed), 0, true, List.of(agreed))), last);
     }
 
     private List<Output<Outcome>> held(NodeId from, long correlation, StoredObject object) {

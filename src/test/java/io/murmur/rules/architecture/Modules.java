@@ -208,6 +208,7 @@ final class Modules {
                 "resp",
                 "engine",
                 "script",
+                "cluster.ring",
                 "cluster.namespace",
                 "consensus",
                 "access",

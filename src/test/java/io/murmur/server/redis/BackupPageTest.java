@@ -15,7 +15,6 @@ import io.murmur.server.redis.fixture.ServerFixture;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,7 @@ final class BackupPageTest {
 
     private Outcome vary(ClientOperation operation, Outcome outcome) {
         if (outcome instanceof Outcome.Listed(var keys, var nextHash, var isLast, _)) {
-            return new Outcome.Listed(keys, nextHash, isLast, Set.of(AGREED, FAILING, MISSING));
+            return new Outcome.Listed(keys, nextHash, isLast, List.of(AGREED, FAILING, MISSING));
         } else if (operation instanceof ClientOperation.Query query) {
             quorums.computeIfAbsent(query.key(), _ -> new CopyOnWriteArrayList<>())
                     .add(query.readQuorum());

@@ -8,7 +8,6 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.Value;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The result of a [ClientOperation].
@@ -69,14 +68,14 @@ public sealed interface Outcome extends Message {
     /// @param nextHash the hash at which the next page starts, unless this is the last page
     /// @param agreedKeys the keys for which all replicas have the same object. Only a listing with its own read
     ///     quorum reports them. This field is not sent to other nodes
-    record Listed(List<Key> keys, long nextHash, boolean last, Set<Key> agreedKeys) implements Outcome {
+    record Listed(List<Key> keys, long nextHash, boolean last, List<Key> agreedKeys) implements Outcome {
         public Listed {
             keys = List.copyOf(keys);
-            agreedKeys = Set.copyOf(agreedKeys);
+            agreedKeys = List.copyOf(agreedKeys);
         }
 
         public Listed(List<Key> keys, long nextHash, boolean last) {
-            this(keys, nextHash, last, Set.of());
+            this(keys, nextHash, last, List.of());
         }
     }
 
