@@ -7,7 +7,7 @@ import java.util.List;
 /// Collects a replica's replies to the [RunRequest]s of one batch, so that each run gets them in one message. Mutable.
 ///
 /// A coordinator on the same node gets all replies in that message. A coordinator on another node gets only the
-/// plain acknowledgements in it. Its other replies are rare, and are sent separately.
+/// plain acknowledgements in it, up to the size of its run. Its other replies are rare, and are sent separately.
 public final class RunReplies {
 
     private record OpenRun(NodeId from, RunRequest request, long arrivedNanos, List<ReplicaReply> replies) {}
@@ -50,7 +50,7 @@ public final class RunReplies {
         for (int tried = 0; tried <= runs.size() && !runs.isEmpty(); tried++) {
             int number = (lastRun + tried) % runs.size();
             OpenRun run = runs.get(number);
-            int size = run.from().equals(to) ? run.request().size() : 0;
+            int size = run.from().equals(to) && hasRoom(run) ? run.request().size() : 0;
             for (int index = tried == 0 ? lastIndex : 0; index < size; index++) {
                 if (run.request().routingAt(index).correlation() == correlation) {
                     lastRun = number;
@@ -60,6 +60,11 @@ public final class RunReplies {
             }
         }
         return false;
+    }
+
+    /// A late request is sent again by itself, with the same correlation id, so one batch can answer it twice.
+    private boolean hasRoom(OpenRun run) {
+        return run.from().equals(self) || run.replies().size() < run.request().size();
     }
 
     /// Sends the replies that were added since the last call.

@@ -92,6 +92,7 @@ final class RunBodies {
 
     /// Like every body, that of a run begins with a correlation id.
     private static void writeHead(long firstCorrelation, int size, BytesWriter out) {
+        Invariant.check(size <= RunRequest.SIZE_MAX, "the receiver accepts a run of this size");
         out.i64(firstCorrelation).varint(size);
     }
 
