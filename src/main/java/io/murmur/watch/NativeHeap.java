@@ -11,13 +11,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /// Returns freed native memory to the system with `malloc_trim`(3). The C library would keep the tens of MiB that the
-/// JIT compiler and RocksDB's flushes have used, and the smallest node has no room for that.
+/// JIT compiler and RocksDB's flushes have used, and a small node has no room for that.
 public final class NativeHeap {
 
     private static final long INTERVAL_SECONDS = 2;
 
-    /// Larger nodes have spare memory, and trimming their caches would block allocations for longer.
-    private static final long CACHE_BYTES_MAX = 192L << 20;
+    /// Covers nodes of up to 1 GiB. Larger ones have spare memory, and trimming their caches would block allocations
+    /// for longer.
+    private static final long CACHE_BYTES_MAX = 320L << 20;
 
     private NativeHeap() {}
 
