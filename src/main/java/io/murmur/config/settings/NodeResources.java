@@ -51,8 +51,8 @@ public record NodeResources(
         for (Namespace namespace : agreed.all()) {
             if (!(namespace.isLeaderless() ? memory.isForLeaderless() : memory.isForConsensus())) {
                 return "The namespace " + namespace.name() + " has only the smallest cache, because " + MemoryPlan.KEY
-                        + " is divided among the protocols in this node's configuration. State its protocol under"
-                        + " murmur.namespaces on every node, and restart them one by one";
+                        + " is divided among the protocols in this node's configuration. After the plan has ended,"
+                        + " state its protocol under murmur.namespaces on every node, and restart them one by one";
             }
         }
         return null;
