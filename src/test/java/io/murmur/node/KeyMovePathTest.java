@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.cli.verify.VerifyCommand;
 import io.murmur.client.MurmurClient;
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.machine.Key;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.redis.fixture.RawClient;
@@ -42,6 +45,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class KeyMovePathTest {
 
     private static final long EXPIRY = 4_000_000_000_000L;
+    private static final int HOT_KEYS = 5_000;
     private static final String DONE = "The last plan is done";
 
     @AutoClose
@@ -204,6 +208,70 @@ final class KeyMovePathTest {
         for (List<String> keys : tags) {
             String[] read = Stream.concat(Stream.of("MGET"), keys.stream()).toArray(String[]::new);
             assertEquals(keys.stream().map(key -> '"' + key + '"').toList().toString(), nodes.ask(2, read));
+        }
+    }
+
+    /// A listing compares only the objects of keys, and the object of a large hash does not show that a field is gone.
+    @Test
+    @Full
+    void readsTheNewestValuesThroughAReplicaThatLags() throws Exception {
+        write("SET", "m:{t}text", "old");
+        write("SET", "m:{t}deleted", "old");
+        write(Stream.concat(
+                        Stream.of("HSET", "m:{t}hash"),
+                        IntStream.range(0, 100).boxed().flatMap(field -> Stream.of("f" + field, "any")))
+                .toArray(String[]::new));
+        write("HSET", "m:{t}hash", "f7", "old");
+        await(
+                "the replicas are equal",
+                () -> nodes.run(new VerifyCommand(Map.of()), 1, "").exitCode() == 0);
+        nodes.stop(3);
+        write("SET", "m:{t}text", "new-text");
+        write("DEL", "m:{t}deleted");
+        write("HDEL", "m:{t}hash", "f7");
+        nodes.configure(3, 3, "murmur.exchange { interval = 1 h, settle = 1 minute }");
+        nodes.start(3);
+        nodes.awaitInTouch(1, 2, 3);
+
+        String partition = Integer.toString(new Partitions(4).of(Key.of("m:{t}text")));
+        String page = nodes.ask(3, "KV.BACKUP", "KEYS", "m", partition, "0", "0", "64");
+        assertTrue(page.contains("new-text") && page.contains("f99") && !page.contains("old"), page);
+
+        move("protocol=raft", "").assertIs(0, "Copied 2 keys");
+        assertEquals("[\"new-text\", nil]", nodes.ask(3, "MGET", "m:{t}text", "m:{t}deleted"));
+        assertEquals("[nil, \"any\"]", nodes.ask(3, "HMGET", "m:{t}hash", "f7", "f8"));
+    }
+
+    /// Pipelines to a Raft group are many times faster than the writes to a `paxos` copy, so the rounds do not shrink.
+    @Test
+    @Full
+    void slowsAWriterThatOutrunsTheCopy() throws Exception {
+        move("protocol=raft", "").assertIs(0, DONE);
+        Future<Integer> passes = threads.submit(() -> {
+            int pass = 0;
+            try (RawClient client = nodes.connect(2)) {
+                while (!isStopped.get()) {
+                    pass++;
+                    for (int key = 0; key < HOT_KEYS; key++) {
+                        client.send(RawClient.command(List.of("SET", "m:" + key, "" + pass)));
+                    }
+                    for (int key = 0; key < HOT_KEYS; key++) {
+                        assertEquals("OK", client.read());
+                    }
+                }
+            }
+            return pass;
+        });
+
+        OperatedNodes.Ended ended = move("protocol=paxos", "");
+        isStopped.set(true);
+
+        ended.assertIs(0, "Clients write faster than the copy");
+        String last = "\"" + passes.get() + "\"";
+        try (RawClient client = nodes.connect(3)) {
+            for (int key = 0; key < HOT_KEYS; key++) {
+                assertEquals(last, client.ask("GET", "m:" + key));
+            }
         }
     }
 

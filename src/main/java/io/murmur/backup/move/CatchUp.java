@@ -2,7 +2,6 @@ package io.murmur.backup.move;
 
 import io.murmur.backup.export.ClusterReader;
 import io.murmur.backup.export.Layout;
-import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.cluster.namespace.KeyMove;
 import io.murmur.resp.Reply;
@@ -13,7 +12,9 @@ import io.murmur.transport.redis.Resp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /// The second half of a run. It copies the changed keys in rounds until a round is short. It then pauses the clients,
@@ -60,13 +61,7 @@ record CatchUp(
 
     /// Copies changed keys until the pause should begin, and returns the time of the last round.
     private long copyRounds() throws IOException, CommandFailed, InterruptedException {
-        long shownLimit = Pace.UNLIMITED;
         while (true) {
-            if (members.writesPerSecond() != shownLimit) {
-                shownLimit = members.writesPerSecond();
-                progress.printLine("Clients write faster than the copy. Until the switch, each node admits "
-                        + shownLimit + " writes a second.");
-            }
             long startNanos = System.nanoTime();
             List<ChangedNames.Chunk> keys;
             try (var _ = progress.showDuring(() -> "Asking all members for the changed keys")) {
@@ -88,9 +83,11 @@ record CatchUp(
     /// Returns whether any of the keys exists.
     private boolean copy(List<ChangedNames.Chunk> keys) throws IOException, CommandFailed, InterruptedException {
         boolean anyExists = false;
-        try (var _ = progress.showDuring(() -> "Copying " + KeyNames.count(countOf(keys), "changed key"))) {
+        LongAdder done = new LongAdder();
+        try (var _ = progress.showDuring(() -> String.format(
+                Locale.ROOT, "Copying changed keys: %,d of %,d in this round", done.sum(), countOf(keys)))) {
             for (ChangedNames.Chunk chunk : keys) {
-                anyExists |= copy.copyAgain(chunk.read());
+                anyExists |= copy.copyAgain(chunk.read(), done::add);
             }
         }
         return anyExists;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /// Writes the keys of the source to the hidden copy. Not thread-safe.
 final class HiddenCopy implements KeySink, AutoCloseable {
@@ -111,14 +112,16 @@ final class HiddenCopy implements KeySink, AutoCloseable {
 
     /// Makes these keys equal to those of the source.
     ///
+    /// @param onCopied receives the size of each finished batch
     /// @return whether any of the keys exists
-    boolean copyAgain(List<Key> names) throws IOException, CommandFailed, InterruptedException {
+    boolean copyAgain(List<Key> names, IntConsumer onCopied) throws IOException, CommandFailed, InterruptedException {
         boolean anyExists = rows.copyAgain(names);
         check.requireWhole(out);
         List<Key> keys = names.stream()
                 .filter(name -> !HiddenKeys.isHidden(name))
                 .sorted(source.storageOrder())
                 .toList();
+        onCopied.accept(names.size() - keys.size());
         for (int from = 0; from < keys.size(); from += BATCH_KEYS) {
             List<Key> batch = keys.subList(from, Math.min(keys.size(), from + BATCH_KEYS));
             Set<Key> absent = new LinkedHashSet<>(batch);
@@ -134,6 +137,7 @@ final class HiddenCopy implements KeySink, AutoCloseable {
             absent.removeAll(lastExpiries.keySet());
             deletes.send(absent);
             anyExists |= !lastExpiries.isEmpty();
+            onCopied.accept(batch.size());
         }
         return anyExists;
     }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The mover's connections to all members. They collect the names of changed keys, and renew the leases for the pause
@@ -50,19 +51,23 @@ final class Members implements AutoCloseable {
     private final long run;
     private final List<Member> members;
     private final Pace pace;
+    private final Consumer<String> out;
     private final ChangedNames names =
             new ChangedNames(TEMPORARY, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     private final AtomicLong keysRead = new AtomicLong();
     private final Thread poller = Thread.ofVirtual().unstarted(this::poll);
     private long emptyAtNanos = System.nanoTime();
+    private long announcedLimit = Pace.UNLIMITED;
     private volatile long pauseEndNanos = System.nanoTime();
     private volatile boolean mayHaveIssuedTokens;
     private volatile @Nullable Exception failure;
 
-    Members(TargetCluster cluster, long run) {
+    /// @param out receives a line whenever writers are slowed
+    Members(TargetCluster cluster, long run, Consumer<String> out) {
         this.run = run;
         this.members = cluster.sessionPerNode().stream().map(Member::new).toList();
         this.pace = new Pace(members.size());
+        this.out = out;
     }
 
     /// Makes all members note changed keys.
@@ -132,7 +137,16 @@ final class Members implements AutoCloseable {
         keysRead.set(0);
     }
 
+    private void announceLimit() {
+        if (announcedLimit != pace.writesPerSecond()) {
+            announcedLimit = pace.writesPerSecond();
+            out.accept("Clients write faster than the copy. Until the switch, each node admits " + announcedLimit
+                    + " writes a second.");
+        }
+    }
+
     private boolean collectPage(Member member) throws CommandFailed, InterruptedException {
+        announceLimit();
         long holdMillis =
                 Math.clamp(TimeUnit.NANOSECONDS.toMillis(pauseEndNanos - System.nanoTime()), 0, HOLD_LEASE_MILLIS);
         Reply reply = member.session.send(
@@ -180,10 +194,6 @@ final class Members implements AutoCloseable {
     /// See [Pace#givesWay]. Does not wait for a member.
     boolean givesWay() {
         return pace.givesWay();
-    }
-
-    synchronized long writesPerSecond() {
-        return pace.writesPerSecond();
     }
 
     /// Allows a pause from now on, for at most this time.

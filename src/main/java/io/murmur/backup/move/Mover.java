@@ -86,7 +86,7 @@ public final class Mover {
 
     private void execute(long run, int memberCount) throws IOException, CommandFailed, InterruptedException {
         TargetCluster cluster = plan.discover();
-        try (Members members = new Members(cluster, run)) {
+        try (Members members = new Members(cluster, run, progress::printLine)) {
             members.begin(memberCount);
             copy(cluster, run, members);
         } catch (CommandFailed failed) {
