@@ -6,6 +6,7 @@ import io.murmur.tool.Parallel;
 import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -26,10 +27,18 @@ final class SteadyWriters {
     private static final int SIGNIFICANT_DIGITS = 3;
 
     /// The latencies of one period.
-    record Latencies(long writes, double p99Millis, double maxMillis) {
+    ///
+    /// @param replyMillisMax the longest time from a request to its reply, without the wait for a free connection
+    record Latencies(long writes, double p99Millis, double maxMillis, double replyMillisMax) {
         @Override
         public String toString() {
-            return String.format(Locale.ROOT, "%d writes; ms: p99 %.1f, maximum %.1f", writes, p99Millis, maxMillis);
+            return String.format(
+                    Locale.ROOT,
+                    "%d writes; ms: p99 %.1f, maximum %.1f, slowest reply %.1f",
+                    writes,
+                    p99Millis,
+                    maxMillis,
+                    replyMillisMax);
         }
     }
 
@@ -48,14 +57,17 @@ final class SteadyWriters {
     /// Writes until `isOver`. Any error ends the run.
     Latencies write(BooleanSupplier isOver) throws IOException, InterruptedException {
         Histogram nanos = new ConcurrentHistogram(SIGNIFICANT_DIGITS);
-        Parallel.times(CLIENTS, client -> {
-            write(client, isOver, nanos);
-            return client;
-        });
-        return new Latencies(nanos.getTotalCount(), nanos.getValueAtPercentile(99) / 1e6, nanos.getMaxValue() / 1e6);
+        long replyNanosMax = Collections.max(Parallel.times(CLIENTS, client -> write(client, isOver, nanos)));
+        return new Latencies(
+                nanos.getTotalCount(),
+                nanos.getValueAtPercentile(99) / 1e6,
+                nanos.getMaxValue() / 1e6,
+                replyNanosMax / 1e6);
     }
 
-    private void write(int client, BooleanSupplier isOver, Histogram nanos) throws IOException, InterruptedException {
+    /// Returns the time of the slowest reply.
+    private long write(int client, BooleanSupplier isOver, Histogram nanos) throws IOException, InterruptedException {
+        long replyNanosMax = 0;
         SplittableRandom random = new SplittableRandom();
         try (RespClient connection = connect(client)) {
             long dueNanos = System.nanoTime() + intervalNanos * client / CLIENTS;
@@ -65,11 +77,14 @@ final class SteadyWriters {
                 written[key] = random.nextInt(1, Integer.MAX_VALUE);
                 String value = valueOf(key);
                 Pause.until(dueNanos);
+                long sentNanos = System.nanoTime();
                 connection.expect("OK", "SET", "key" + key, value);
+                replyNanosMax = Math.max(replyNanosMax, System.nanoTime() - sentNanos);
                 nanos.recordValue(System.nanoTime() - dueNanos);
                 dueNanos += intervalNanos;
             } while (!isOver.getAsBoolean());
         }
+        return replyNanosMax;
     }
 
     private RespClient connect(int client) throws IOException {
