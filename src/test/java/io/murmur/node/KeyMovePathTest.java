@@ -410,6 +410,9 @@ final class KeyMovePathTest {
         try (RawClient mover = nodes.connect(2)) {
             assertEquals("OK", mover.ask("KV.MOVE", "TARGET", "" + run));
             assertEquals("OK", mover.ask("SET", "m:leftover", "value"));
+            assertEquals("0", nodes.ask(2, "KV.MOVE", "LATENCY", "" + run), "the mover is no client");
+            assertEquals("OK", nodes.ask(2, "SET", "other", "stays"));
+            assertTrue(Long.parseLong(nodes.ask(2, "KV.MOVE", "LATENCY", "" + run)) > 0);
         }
         return run;
     }

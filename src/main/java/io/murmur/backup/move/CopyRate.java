@@ -20,7 +20,7 @@ final class CopyRate {
     private static final double AVERAGE_SMOOTHING = 0.002;
 
     /// A probe is slow if it takes this many times as long as before the copy, plus [#MARGIN_MILLIS].
-    private static final int SLOWDOWN_MAX = 3;
+    private static final int SLOWDOWN_MAX = 2;
 
     private static final double MARGIN_MILLIS = 20;
 

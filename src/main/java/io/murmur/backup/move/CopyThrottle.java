@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Holds the copy to its [CopyRate]. A thread probes the source by reading one key on each node in turn. Only one
-/// thread may call [#admit].
+/// Holds the copy to its [CopyRate]. A thread probes the nodes in turn: it reads one key of the source, and asks
+/// how long the writes of clients take. Only one thread may call [#admit].
 final class CopyThrottle implements AutoCloseable {
 
     private static final int PROBE_INTERVAL_MILLIS = 40;
@@ -37,13 +37,16 @@ final class CopyThrottle implements AutoCloseable {
 
     CopyThrottle(TargetCluster cluster, String namespace, long run) {
         this.nodes = new NodeRotation(cluster);
-        this.probe = List.of(new TargetCommand(0, Resp.request("KV.MOVE", "DUMP", run, namespace + ":murmur-probe")));
+        this.probe = List.of(
+                new TargetCommand(0, Resp.request("KV.MOVE", "DUMP", run, namespace + ":murmur-probe")),
+                new TargetCommand(0, Resp.request("KV.MOVE", "LATENCY", run)));
     }
 
     /// Measures the usual time of a probe, and then keeps probing.
-    void begin() throws CommandFailed {
+    void begin() throws CommandFailed, InterruptedException {
         double[] millis = new double[FIRST_PROBES];
         for (int i = 0; i < millis.length; i++) {
+            Pause.millis(PROBE_INTERVAL_MILLIS);
             millis[i] = probeMillis();
         }
         Arrays.sort(millis);
@@ -54,8 +57,8 @@ final class CopyThrottle implements AutoCloseable {
 
     private double probeMillis() throws CommandFailed {
         long startNanos = System.nanoTime();
-        var _ = nodes.next().sendWithoutRetry(probe);
-        return (System.nanoTime() - startNanos) / NANOS_PER_MILLI;
+        long writeMicros = Resp.number(nodes.next().sendWithoutRetry(probe).getLast(), 0);
+        return Math.max(System.nanoTime() - startNanos, TimeUnit.MICROSECONDS.toNanos(writeMicros)) / NANOS_PER_MILLI;
     }
 
     private void followProbes() {

@@ -450,6 +450,12 @@ final class Connection implements Subscriber.Outlet {
         return move != null && move.restarts(command, reply);
     }
 
+    void recordForMove(PendingCommand command, long nanos, int count) {
+        if (move != null && target == null) {
+            move.onAnswered(command, nanos, count);
+        }
+    }
+
     void handleAgain(PendingCommand command) {
         registry.uncheckedEntryOf(command.request(), session).handler().handle(command);
     }

@@ -150,6 +150,13 @@ final class MoveHold {
         return transaction != null;
     }
 
+    /// Records the latency of the requests of a command that have just got their replies.
+    void onAnswered(PendingCommand command, long nanos, int count) {
+        if (gate.openMove() != null && command.isWriteOfKeys()) {
+            gate.writeLatency().add(nanos, count);
+        }
+    }
+
     private void later(Runnable task) {
         var _ = loop.schedule(task, POLL_MILLIS);
     }

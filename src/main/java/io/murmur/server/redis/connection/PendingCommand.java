@@ -229,12 +229,15 @@ final class PendingCommand implements Call {
     /// Returns whether the command may publish a message or cause a keyspace event. Returns false for a blocking
     /// command, which need not end within the command timeout.
     boolean mayCausePushes() {
-        if (facts == null || isBlocking()) {
-            return false;
-        }
-        return publishes()
-                || WRAPPER_COMMANDS.contains(facts.name())
-                || (facts.flags().contains("write") && facts.keys().hasKeys());
+        return publishes() || isWriteOfKeys();
+    }
+
+    /// Returns whether the command may change keys that it names, and does not block.
+    boolean isWriteOfKeys() {
+        return facts != null
+                && !isBlocking()
+                && (WRAPPER_COMMANDS.contains(facts.name())
+                        || (facts.flags().contains("write") && facts.keys().hasKeys()));
     }
 
     void releaseReservation() {
@@ -312,10 +315,12 @@ final class PendingCommand implements Call {
         }
         latencyChain = null;
         connection.adjustHeldBytes(this, addedBytes);
-        connection
-                .statistics()
-                .byCommand()
-                .recordExecutions(shownName, replyNanos() - arrivedNanos, replies.size(), failures);
+        recordExecutions(replyNanos() - arrivedNanos, replies.size(), failures);
+    }
+
+    private void recordExecutions(long nanos, int count, int failures) {
+        connection.statistics().byCommand().recordExecutions(shownName, nanos, count, failures);
+        connection.recordForMove(this, nanos, count);
     }
 
     @Override
@@ -378,7 +383,7 @@ final class PendingCommand implements Call {
         } else {
             // The time that a command was blocked is the client's choice, so it does not count as latency.
             long nanos = session().unblock() ? 0 : replyNanos() - arrivedNanos;
-            statistics.byCommand().recordExecutions(shownName, nanos, 1, hasFailed ? 1 : 0);
+            recordExecutions(nanos, 1, hasFailed ? 1 : 0);
         }
     }
 

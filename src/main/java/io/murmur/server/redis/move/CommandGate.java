@@ -40,6 +40,7 @@ public final class CommandGate {
     private final CommandTable table;
     private final LongSupplier nanoClock;
     private final Safeguards safeguards;
+    private final WriteLatency writeLatency = new WriteLatency();
     private long holdUntilNanos;
     private long paceUntilNanos;
     private long nanosPerWrite;
@@ -61,6 +62,10 @@ public final class CommandGate {
     /// Returns the time by which waits for this gate are measured.
     public long nanoTime() {
         return nanoClock.getAsLong();
+    }
+
+    public WriteLatency writeLatency() {
+        return writeLatency;
     }
 
     /// Returns the move that is not decided yet, or null if there is none.

@@ -52,6 +52,7 @@ public record MoveCommands(
                 .serve("KV.MOVE BEGIN", inRun(this::begin))
                 .serve("KV.MOVE CHANGES", inRun(this::changes))
                 .serveExclusively("KV.MOVE DUMP", inRun(call -> dumps.reply(call, 3)))
+                .serve("KV.MOVE LATENCY", inRun(this::latency))
                 .serve("KV.MOVE DRAIN", inRun(this::drain))
                 .serve("KV.MOVE ROWS", inRun(groups::readRows))
                 .serve("KV.MOVE SPEND", inRun(groups::spend))
@@ -63,7 +64,8 @@ public record MoveCommands(
 
     /// Registers the subcommands where no move can be driven.
     public static void registerEndedIn(CommandRegistry registry) {
-        for (String name : "SENT BEGIN CHANGES DUMP ROWS SPEND SCRIPTS DRAIN SETTLE APPLIED TARGET".split(" ", -1)) {
+        String names = "SENT BEGIN CHANGES DUMP LATENCY ROWS SPEND SCRIPTS DRAIN SETTLE APPLIED TARGET";
+        for (String name : names.split(" ", -1)) {
             registry.serve("KV.MOVE " + name, call -> call.answer(ENDED));
         }
     }
@@ -110,6 +112,11 @@ public record MoveCommands(
                         .toList()),
                 flag(page.isLast()),
                 flag(gate.mayHaveIssuedTokens(runOf(call)))));
+    }
+
+    /// Handles `LATENCY run`. The reply is in microseconds.
+    private void latency(Call call) {
+        call.answer(Reply.number(services.gate().writeLatency().takeMeanMicros()));
     }
 
     private static Reply flag(boolean isSet) {

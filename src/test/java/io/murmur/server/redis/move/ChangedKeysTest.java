@@ -87,6 +87,14 @@ final class ChangedKeysTest {
     }
 
     @Test
+    void reportsTheMeanLatencyOfEachWriteOnce() {
+        gate.writeLatency().add(TimeUnit.MILLISECONDS.toNanos(2), 3);
+        gate.writeLatency().add(TimeUnit.MILLISECONDS.toNanos(10), 1);
+        assertEquals(4_000, gate.writeLatency().takeMeanMicros());
+        assertEquals(0, gate.writeLatency().takeMeanMicros());
+    }
+
+    @Test
     void slowsOnlyWritesAndOnlyWhileTheMoverLives() {
         gate.renew(0, 1);
         assertTrue(admits("SET m:k v"));
