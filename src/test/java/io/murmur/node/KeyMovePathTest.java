@@ -211,7 +211,7 @@ final class KeyMovePathTest {
         }
     }
 
-    /// A listing compares only the objects of keys, and the object of a large hash does not show that a field is gone.
+    /// The third node misses an overwrite, a delete and the removal of a field, and its anti-entropy is delayed.
     @Test
     @Full
     void readsTheNewestValuesThroughAReplicaThatLags() throws Exception {
