@@ -3,8 +3,11 @@ package io.murmur.storage.rocks;
 import org.rocksdb.Env;
 import org.rocksdb.Priority;
 
-/// Decides how many flushes and compactions RocksDB may run at once.
+/// Decides how many flushes and compactions RocksDB may run at once, and how they write.
 public final class BackgroundJobs {
+
+    /// A table file goes to the disk in pieces of this size. Otherwise its sync would delay those of the log.
+    public static final long WRITE_BACK_BYTES = 2 << 20;
 
     private static final int JOBS_MIN = 2;
     private static final int JOBS_MAX = 8;

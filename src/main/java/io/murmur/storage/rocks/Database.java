@@ -111,6 +111,7 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setMaxTotalWalSize(settings.logBytesMax())
                 .setWriteBufferManager(memtables)
                 .setMaxBackgroundJobs(BackgroundJobs.reserve(settings.cacheBytes()))
+                .setBytesPerSync(BackgroundJobs.WRITE_BACK_BYTES)
                 .setMaxOpenFiles(settings.tablesMax())
                 .setKeepLogFileNum(4)
                 .setMaxLogFileSize(1L << 20));

@@ -75,9 +75,6 @@ public final class RocksRows implements StoredRows {
     private static final Logger LOG = LoggerFactory.getLogger(RocksRows.class);
     private static final long WARNING_INTERVAL_NANOS = 60_000_000_000L;
 
-    /// A table file goes to the disk in pieces of this size. Otherwise its sync would delay those of the log.
-    private static final long WRITE_BACK_BYTES = 2 << 20;
-
     // The number and size of RocksDB's text logs.
     private static final int TEXT_LOG_FILES = 4;
     private static final long TEXT_LOG_BYTES = 1 << 20;
@@ -194,7 +191,7 @@ public final class RocksRows implements StoredRows {
                 .setLevel0SlowdownWritesTrigger(CompactionBacklog.FILES_MAX)
                 .setLevel0StopWritesTrigger(CompactionBacklog.FILES_MAX + 2 * LEVEL_0_FILES)
                 .setMaxOpenFiles(tablesMax)
-                .setBytesPerSync(WRITE_BACK_BYTES)
+                .setBytesPerSync(BackgroundJobs.WRITE_BACK_BYTES)
                 .setMaxBackgroundJobs(BackgroundJobs.reserve(cacheBytes))
                 .setTableFormatConfig(TableFormat.of(
                         closeLater(TableFormat.newCache(cacheBytes)), closeLater(TableFormat.newFilter()))));
