@@ -17,22 +17,19 @@ import java.util.concurrent.atomic.AtomicLong;
 final class CopyThrottle implements AutoCloseable {
 
     private static final int PROBE_INTERVAL_MILLIS = 40;
-    private static final int FIRST_PROBES = 9;
+    private static final int FIRST_PROBES = 15;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final double NANOS_PER_SECOND = 1e9;
 
     /// This many bytes count as one more key.
     private static final int BYTES_PER_KEY = 4 << 10;
 
-    /// How far the copy may run ahead of its rate, or catch up with it.
-    private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
     private final NodeRotation nodes;
     private final List<TargetCommand> probe;
     private final AtomicLong copied = new AtomicLong();
     private final Thread prober = Thread.ofVirtual().unstarted(this::followProbes);
+    private final CopySchedule schedule = new CopySchedule(System.nanoTime());
     private volatile double keysPerSecond;
-    private long dueNanos = System.nanoTime();
     private CopyRate rate = new CopyRate(0);
 
     CopyThrottle(TargetCluster cluster, String namespace, long run) {
@@ -75,17 +72,15 @@ final class CopyThrottle implements AutoCloseable {
         }
     }
 
-    /// Waits until it is the turn of a key. Even a large key waits at most a second, because a Raft leader gives up a
-    /// cut that is not read.
+    /// Waits until it is the turn of a key.
     ///
-    /// @param givesWay false to only count the key
-    void admit(DumpedKey key, boolean givesWay) throws InterruptedException {
+    /// @param keysPerSecondMin the rate that the copy keeps however slow the clients are
+    void admit(DumpedKey key, double keysPerSecondMin) throws InterruptedException {
         int keys = 1 + key.payload().length() / BYTES_PER_KEY;
         copied.addAndGet(keys);
-        long now = System.nanoTime();
-        dueNanos = (now - dueNanos > SLACK_NANOS || !givesWay ? now - SLACK_NANOS : dueNanos)
-                + (long) (Math.min(1, keys / keysPerSecond) * NANOS_PER_SECOND);
-        if (givesWay && dueNanos - now > SLACK_NANOS) {
+        long nowNanos = System.nanoTime();
+        long dueNanos = schedule.next(nowNanos, keys / keysPerSecond, keysPerSecondMin);
+        if (dueNanos - nowNanos > CopySchedule.SLACK_NANOS) {
             Pause.until(dueNanos);
         }
     }

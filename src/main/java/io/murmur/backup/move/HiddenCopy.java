@@ -76,7 +76,7 @@ final class HiddenCopy implements KeySink, AutoCloseable {
 
     private void queue(DumpedKey key) throws CommandFailed, InterruptedException {
         window.add(key);
-        while (window.isFull()) {
+        while (window.hasDueKey()) {
             write(window.take());
         }
     }
@@ -89,7 +89,7 @@ final class HiddenCopy implements KeySink, AutoCloseable {
     }
 
     private void write(DumpedKey key) throws CommandFailed, InterruptedException {
-        throttle.admit(key, members.givesWay());
+        throttle.admit(key, members.keysPerSecondMin());
         loader.add(key);
     }
 

@@ -57,6 +57,11 @@ final class Members implements AutoCloseable {
     private final AtomicLong keysRead = new AtomicLong();
     private final Thread poller = Thread.ofVirtual().unstarted(this::poll);
     private long emptyAtNanos = System.nanoTime();
+    private long takenAtNanos = emptyAtNanos;
+
+    /// The time in which the keys of the last [#takeChanged] have changed.
+    private long changeMillis;
+
     private long announcedLimit = Pace.UNLIMITED;
     private volatile long pauseEndNanos = System.nanoTime();
     private volatile boolean mayHaveIssuedTokens;
@@ -178,6 +183,8 @@ final class Members implements AutoCloseable {
         check();
         collect();
         onEmptied();
+        changeMillis = TimeUnit.NANOSECONDS.toMillis(emptyAtNanos - takenAtNanos);
+        takenAtNanos = emptyAtNanos;
         return names.take();
     }
 
@@ -188,12 +195,12 @@ final class Members implements AutoCloseable {
 
     /// See [Pace#beginRound].
     synchronized void beginRound(long keys) {
-        pace.beginRound(keys);
+        pace.beginRound(keys, changeMillis);
     }
 
-    /// See [Pace#givesWay]. Does not wait for a member.
-    boolean givesWay() {
-        return pace.givesWay();
+    /// See [Pace#keysPerSecondMin]. Does not wait for a member.
+    double keysPerSecondMin() {
+        return pace.keysPerSecondMin();
     }
 
     /// Allows a pause from now on, for at most this time.

@@ -5,11 +5,15 @@ import java.util.concurrent.TimeUnit;
 /// Decides after each round of copying changed keys whether the clients can be paused, or their writes must be slowed.
 /// A pure state machine.
 ///
-/// The limit halves whenever a round has not shrunk by a quarter. At its lowest value the pause begins anyway, so the
-/// rounds always end.
+/// A round gives way to clients only as far as it still takes much less time than the one before. The limit on writes
+/// halves whenever a round is not shorter by a quarter. At its lowest value the pause begins anyway, so the rounds
+/// always end.
 final class Pace {
 
     static final long UNLIMITED = 0;
+
+    /// The lowest rate of a copy that does not give way at all.
+    static final double FULL_SPEED = Double.POSITIVE_INFINITY;
 
     /// The longest round that is short enough to be repeated in the pause.
     private static final long SHORT_ROUND_MILLIS = 300;
@@ -17,11 +21,13 @@ final class Pace {
     /// A round with fewer keys is over before clients suffer from it.
     private static final long LARGE_ROUND_KEYS = 2_000;
 
+    /// A round copies keys at least this many times as fast as they have changed.
+    private static final double SPEEDUP_MIN = 2;
+
     private final int nodes;
     private long writesPerSecond = UNLIMITED;
-    private long lastKeys = Long.MAX_VALUE;
-    private boolean hasGivenWay;
-    private volatile boolean givesWay = true;
+    private long lastMillis = Long.MAX_VALUE;
+    private volatile double keysPerSecondMin;
 
     Pace(int nodes) {
         this.nodes = nodes;
@@ -32,31 +38,26 @@ final class Pace {
         return writesPerSecond;
     }
 
-    /// Returns whether the copy slows down for the sake of clients, as the first pass does. Any thread may call this.
-    boolean givesWay() {
-        return givesWay;
+    /// Returns the rate below which the copy must not slow down for the sake of clients. Any thread may call this.
+    double keysPerSecondMin() {
+        return keysPerSecondMin;
     }
 
-    void beginRound(long keys) {
-        givesWay = mayGiveWay(keys);
-    }
-
-    /// Giving way must not be the reason for a limit.
-    private boolean mayGiveWay(long keys) {
-        return writesPerSecond == UNLIMITED && keys >= LARGE_ROUND_KEYS && keys <= lastKeys / 2;
+    /// @param changeMillis the time in which the keys have changed
+    void beginRound(long keys, long changeMillis) {
+        boolean givesWay = writesPerSecond == UNLIMITED && keys >= LARGE_ROUND_KEYS;
+        keysPerSecondMin = givesWay ? SPEEDUP_MIN * perSecond(keys, changeMillis) : FULL_SPEED;
     }
 
     /// Records a round, and returns whether the pause should begin.
     boolean onRound(long keys, long millis) {
-        boolean wasAtFullSpeed = !hasGivenWay;
-        hasGivenWay = mayGiveWay(keys);
-        givesWay = false;
-        boolean hasShrunk = isClearlyFewer(keys, lastKeys);
-        lastKeys = keys;
-        if (keys == 0 || millis <= SHORT_ROUND_MILLIS || (!hasShrunk && writesPerSecond == 1)) {
+        keysPerSecondMin = FULL_SPEED;
+        boolean isShorter = isClearlyLess(millis, lastMillis);
+        lastMillis = millis;
+        if (keys == 0 || millis <= SHORT_ROUND_MILLIS || (!isShorter && writesPerSecond == 1)) {
             return true;
-        } else if (!hasShrunk && wasAtFullSpeed) {
-            slowDown(TimeUnit.SECONDS.toMillis(keys) / millis);
+        } else if (!isShorter) {
+            slowDown(perSecond(keys, millis));
         }
         return false;
     }
@@ -66,18 +67,22 @@ final class Pace {
     ///
     /// @param readKeys how many keys the mover has read in the same time
     void onMemoryFull(long changedKeys, long readKeys, long millis) {
-        if (isClearlyFewer(changedKeys, readKeys)) {
+        if (isClearlyLess(changedKeys, readKeys)) {
             return;
         }
-        if (givesWay) {
-            givesWay = false;
+        if (keysPerSecondMin < FULL_SPEED) {
+            keysPerSecondMin = FULL_SPEED;
         } else {
-            slowDown(TimeUnit.SECONDS.toMillis(changedKeys) / Math.max(1, millis));
+            slowDown(perSecond(changedKeys, millis));
         }
     }
 
-    private static boolean isClearlyFewer(long keys, long otherKeys) {
-        return keys < otherKeys - otherKeys / 4;
+    private static long perSecond(long keys, long millis) {
+        return TimeUnit.SECONDS.toMillis(keys) / Math.max(1, millis);
+    }
+
+    private static boolean isClearlyLess(long number, long other) {
+        return number < other - other / 4;
     }
 
     /// Halves the limit. The first limit is half of `keysPerSecond`, for all nodes together.

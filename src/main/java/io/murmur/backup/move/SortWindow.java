@@ -14,7 +14,8 @@ import java.util.TreeMap;
 /// other blocks. Not thread-safe.
 ///
 /// The keys leave by ascending position, and after the highest one the next sweep begins. Those of one partition keep
-/// their order.
+/// their order. While the window fills, every second key leaves. The mover throttles only its writes, so it would
+/// otherwise read a whole window at full speed.
 final class SortWindow {
 
     private static final int KEYS_MAX = 16_384;
@@ -25,6 +26,7 @@ final class SortWindow {
     private long position;
     private int keys;
     private long bytes;
+    private long takenSinceEmpty;
 
     SortWindow(Partitions partitions) {
         this.partitions = partitions;
@@ -42,8 +44,9 @@ final class SortWindow {
         bytes += bytesOf(key);
     }
 
-    boolean isFull() {
-        return keys >= KEYS_MAX || bytes >= BYTES_MAX;
+    /// Returns whether a key should leave before the next one is added.
+    boolean hasDueKey() {
+        return keys >= KEYS_MAX || bytes >= BYTES_MAX || keys > takenSinceEmpty + 1;
     }
 
     boolean isEmpty() {
@@ -60,6 +63,7 @@ final class SortWindow {
             keysByPosition.remove(position);
         }
         keys--;
+        takenSinceEmpty = isEmpty() ? 0 : takenSinceEmpty + 1;
         bytes -= bytesOf(key);
         return key;
     }

@@ -27,10 +27,25 @@ final class CopyRateTest {
         assertEquals(CAPACITY, probe(200, _ -> 2));
     }
 
+    /// The latency of a queue that the copy saturates at 10,000 keys a second.
+    private static double queueMillis(double keysPerSecond) {
+        return 2 / Math.max(0.01, 1 - keysPerSecond / 10_000);
+    }
+
     @Test
-    void staysNearTheRateAtWhichClientsBecomeSlow() {
-        double reached = probe(500, keys -> keys > 8_000 ? 30 : 2);
-        assertTrue(reached > 6_000 && reached < 8_500, reached + " keys a second");
+    void settlesWhereClientsAreALittleSlowerAndStaysThere() {
+        probe(500, CopyRateTest::queueMillis);
+        for (int i = 0; i < 100; i++) {
+            assertEquals(12.5, queueMillis(probe(1, CopyRateTest::queueMillis)), 1);
+        }
+    }
+
+    @Test
+    void brakesForOneSlowProbeAndThenGoesOn() {
+        double before = probe(500, CopyRateTest::queueMillis);
+        probe(1, _ -> 100);
+        assertTrue(probe(1, CopyRateTest::queueMillis) < before / 4);
+        assertTrue(probe(1, CopyRateTest::queueMillis) > before * 0.9);
     }
 
     @Test

@@ -26,11 +26,11 @@ final class SortWindowTest {
     @Test
     void passesEveryKeyOnceAndRarelyChangesThePartition() {
         List<DumpedKey> added =
-                IntStream.range(0, 100_000).mapToObj(number -> key(number, 10)).toList();
+                IntStream.range(0, 400_000).mapToObj(number -> key(number, 10)).toList();
         List<DumpedKey> taken = new ArrayList<>();
         for (DumpedKey key : added) {
             window.add(key);
-            while (window.isFull()) {
+            while (window.hasDueKey()) {
                 taken.add(window.take());
             }
         }
@@ -47,8 +47,25 @@ final class SortWindowTest {
     }
 
     @Test
-    void isFullWithOneLargeValue() {
+    void releasesEverySecondKeyWhileItFills() {
+        for (int round = 0; round < 2; round++) {
+            int taken = 0;
+            for (int number = 0; number < 1_000; number++) {
+                window.add(key(number, 10));
+                for (; window.hasDueKey(); taken++) {
+                    window.take();
+                }
+            }
+            assertEquals(500, taken);
+            while (!window.isEmpty()) {
+                window.take();
+            }
+        }
+    }
+
+    @Test
+    void doesNotKeepALargeValue() {
         window.add(key(0, 8 << 20));
-        assertTrue(window.isFull());
+        assertTrue(window.hasDueKey());
     }
 }
