@@ -4,6 +4,7 @@ import io.murmur.load.drill.Findings;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
 import io.murmur.load.target.RespClient;
+import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,9 @@ record MoveCost(Programs programs, Findings findings) {
 
     /// Long enough to include the checkpoints and compactions that also happen during a move.
     private static final int BASELINE_SECONDS = 60;
+
+    /// Clients go on for this long after a move, because their queue may still grow while the new protocol warms up.
+    private static final int AFTERWARDS_SECONDS = 10;
 
     private static final int TIMEOUT_MILLIS = 120_000;
 
@@ -110,9 +114,9 @@ record MoveCost(Programs programs, Findings findings) {
 
     private Alternative copy(MurmurFleet fleet, SteadyWriters writers, String target)
             throws IOException, InterruptedException, ExecutionException {
-        Beside backup = beside(writers, "backup", () -> programs.murmur(fleet, "backup", "--to", backupFor(target)));
+        Beside backup = beside(writers, "backup", 0, () -> programs.murmur(fleet, "backup", "--to", backupFor(target)));
         try (MurmurFleet second = programs.start("second-" + target, target)) {
-            Beside restore = beside(writers, "restore into " + target, () -> restore(second, target));
+            Beside restore = beside(writers, "restore into " + target, 0, () -> restore(second, target));
             return new Alternative(backup.result().seconds(), restore.result().seconds());
         }
     }
@@ -125,6 +129,7 @@ record MoveCost(Programs programs, Findings findings) {
         Beside during = beside(
                 writers,
                 "move to " + target,
+                AFTERWARDS_SECONDS,
                 () -> programs.murmur(fleet, "plan", "commit", "--move-keys", "--no-watch"));
         during.result()
                 .output()
@@ -140,9 +145,13 @@ record MoveCost(Programs programs, Findings findings) {
         return writers.write(() -> System.nanoTime() - endNanos >= 0);
     }
 
-    private Beside beside(SteadyWriters writers, String name, Callable<Programs.Result> program)
+    private Beside beside(SteadyWriters writers, String name, int secondsAfterwards, Callable<Programs.Result> program)
             throws IOException, InterruptedException, ExecutionException {
-        FutureTask<Programs.Result> task = new FutureTask<>(program);
+        FutureTask<Programs.Result> task = new FutureTask<>(() -> {
+            Programs.Result result = program.call();
+            Pause.millis(TimeUnit.SECONDS.toMillis(secondsAfterwards));
+            return result;
+        });
         Thread.ofPlatform().daemon().start(task);
         SteadyWriters.Latencies clients = writers.write(task::isDone);
         findings.say("clients during the " + name + ": " + clients);
