@@ -290,8 +290,7 @@ public final class WriteBackCache implements AutoCloseable {
         }
     }
 
-    /// Returns a small object that is in memory, and otherwise null. It does not wait for the lock, whose owner may
-    /// have a low priority.
+    /// Returns a small object that is in memory, and otherwise null. It does not wait for the lock.
     public byte @Nullable [] cachedObject(byte[] key) throws StorageFailure {
         ReentrantLock lock = lockOf(key);
         if (!lock.tryLock()) {
