@@ -45,7 +45,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class KeyMovePathTest {
 
     private static final long EXPIRY = 4_000_000_000_000L;
-    private static final int HOT_KEYS = 5_000;
+    private static final int HOT_KEYS = 15_000;
     private static final String DONE = "The last plan is done";
 
     @AutoClose

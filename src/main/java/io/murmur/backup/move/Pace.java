@@ -6,8 +6,9 @@ import java.util.concurrent.TimeUnit;
 /// A pure state machine.
 ///
 /// A round gives way to clients only as far as it still takes much less time than the one before. The limit on writes
-/// halves whenever a round is not shorter by a quarter. At its lowest value the pause begins anyway, so the rounds
-/// always end.
+/// halves whenever two rounds in a row have not become shorter by a quarter. One such round proves nothing: it may have
+/// met a compaction, or its keys may have changed before the last limit. At the lowest limit the pause begins anyway,
+/// so the rounds always end.
 final class Pace {
 
     static final long UNLIMITED = 0;
@@ -18,6 +19,9 @@ final class Pace {
     /// The longest round that is short enough to be repeated in the pause.
     private static final long SHORT_ROUND_MILLIS = 300;
 
+    /// The same if the rounds no longer become shorter. A limit would make clients wait longer than this.
+    private static final long BEARABLE_ROUND_MILLIS = 1_000;
+
     /// A round with fewer keys is over before clients suffer from it.
     private static final long LARGE_ROUND_KEYS = 2_000;
 
@@ -26,7 +30,8 @@ final class Pace {
 
     private final int nodes;
     private long writesPerSecond = UNLIMITED;
-    private long lastMillis = Long.MAX_VALUE;
+    private long millisToBeat = Long.MAX_VALUE;
+    private boolean hasStalled;
     private volatile double keysPerSecondMin;
 
     Pace(int nodes) {
@@ -52,11 +57,15 @@ final class Pace {
     /// Records a round, and returns whether the pause should begin.
     boolean onRound(long keys, long millis) {
         keysPerSecondMin = FULL_SPEED;
-        boolean isShorter = isClearlyLess(millis, lastMillis);
-        lastMillis = millis;
-        if (keys == 0 || millis <= SHORT_ROUND_MILLIS || (!isShorter && writesPerSecond == 1)) {
+        boolean isShorter = isClearlyLess(millis, millisToBeat);
+        boolean isStuck = !isShorter && hasStalled;
+        hasStalled = !isShorter && !isStuck;
+        millisToBeat = hasStalled ? millisToBeat : millis;
+        if (keys == 0
+                || millis <= SHORT_ROUND_MILLIS
+                || (isStuck && (millis <= BEARABLE_ROUND_MILLIS || writesPerSecond == 1))) {
             return true;
-        } else if (!isShorter) {
+        } else if (isStuck) {
             slowDown(perSecond(keys, millis));
         }
         return false;

@@ -25,10 +25,34 @@ final class PaceTest {
     @Test
     void halvesTheLimitUntilEvenAnEndlessRoundLeadsToThePause() {
         List<Long> limits = new ArrayList<>();
-        while (!pace.onRound(32, 1_000)) {
+        while (!pace.onRound(64, 2_000)) {
             limits.add(pace.writesPerSecond());
         }
-        assertEquals(List.of(Pace.UNLIMITED, 8L, 4L, 2L, 1L), limits);
+        assertEquals(List.of(Pace.UNLIMITED, Pace.UNLIMITED, 8L, 8L, 4L, 4L, 2L, 2L, 1L, 1L), limits);
+    }
+
+    @Test
+    void leavesWritersAloneAfterOneSlowRound() {
+        for (long millis : new long[] {18_000, 16_000, 9_000, 10_000, 5_000}) {
+            assertFalse(pace.onRound(millis, millis));
+        }
+        assertEquals(Pace.UNLIMITED, pace.writesPerSecond());
+    }
+
+    @Test
+    void slowsWritersIfShortAndLongRoundsAlternate() {
+        for (long millis : new long[] {5_000, 10_000, 5_000}) {
+            assertFalse(pace.onRound(millis, millis));
+        }
+        assertEquals(250, pace.writesPerSecond());
+    }
+
+    @Test
+    void prefersALongerPauseToALimitIfEveryRoundNeedsHalfASecond() {
+        assertFalse(pace.onRound(500, 500));
+        assertFalse(pace.onRound(500, 500));
+        assertTrue(pace.onRound(500, 500));
+        assertEquals(Pace.UNLIMITED, pace.writesPerSecond());
     }
 
     @Test
