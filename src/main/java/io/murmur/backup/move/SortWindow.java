@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /// other blocks. Not thread-safe.
 ///
 /// The keys leave by ascending position, and after the highest one the next sweep begins. Those of one partition keep
-/// their order. While the window fills, every second key leaves. The mover throttles only its writes, so it would
+/// their order. While the window fills, every third key leaves. The mover throttles only its writes, so it would
 /// otherwise read a whole window at full speed.
 final class SortWindow {
 
@@ -46,7 +46,7 @@ final class SortWindow {
 
     /// Returns whether a key should leave before the next one is added.
     boolean hasDueKey() {
-        return keys >= KEYS_MAX || bytes >= BYTES_MAX || keys > takenSinceEmpty + 1;
+        return keys >= KEYS_MAX || bytes >= BYTES_MAX || keys > 2 * (takenSinceEmpty + 1);
     }
 
     boolean isEmpty() {

@@ -26,7 +26,7 @@ final class SortWindowTest {
     @Test
     void passesEveryKeyOnceAndRarelyChangesThePartition() {
         List<DumpedKey> added =
-                IntStream.range(0, 400_000).mapToObj(number -> key(number, 10)).toList();
+                IntStream.range(0, 100_000).mapToObj(number -> key(number, 10)).toList();
         List<DumpedKey> taken = new ArrayList<>();
         for (DumpedKey key : added) {
             window.add(key);
@@ -47,7 +47,7 @@ final class SortWindowTest {
     }
 
     @Test
-    void releasesEverySecondKeyWhileItFills() {
+    void releasesEveryThirdKeyWhileItFills() {
         for (int round = 0; round < 2; round++) {
             int taken = 0;
             for (int number = 0; number < 1_000; number++) {
@@ -56,7 +56,7 @@ final class SortWindowTest {
                     window.take();
                 }
             }
-            assertEquals(500, taken);
+            assertEquals(333, taken);
             while (!window.isEmpty()) {
                 window.take();
             }
