@@ -7,7 +7,6 @@ import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.Pause;
 import io.murmur.transport.redis.Resp;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,7 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class CopyThrottle implements AutoCloseable {
 
     private static final int PROBE_INTERVAL_MILLIS = 40;
-    private static final int FIRST_PROBES = 15;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -41,13 +39,12 @@ final class CopyThrottle implements AutoCloseable {
 
     /// Measures the usual time of a probe, and then keeps probing.
     void begin() throws CommandFailed, InterruptedException {
-        double[] millis = new double[FIRST_PROBES];
+        double[] millis = new double[CopyRate.SERIES_PROBES];
         for (int i = 0; i < millis.length; i++) {
             Pause.millis(PROBE_INTERVAL_MILLIS);
             millis[i] = probeMillis();
         }
-        Arrays.sort(millis);
-        rate = new CopyRate(millis[millis.length / 2]);
+        rate = new CopyRate(CopyRate.medianOf(millis));
         keysPerSecond = rate.keysPerSecond();
         prober.start();
     }

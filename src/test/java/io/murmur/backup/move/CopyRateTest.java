@@ -9,8 +9,9 @@ import org.junit.jupiter.api.Test;
 final class CopyRateTest {
 
     private static final double CAPACITY = 20_000;
+    private static final double TARGET_MILLIS = 22.5;
 
-    private final CopyRate rate = new CopyRate(2);
+    private CopyRate rate = new CopyRate(2);
 
     /// Probes a cluster whose latency follows from the rate, and returns the last rate.
     private double probe(int times, DoubleUnaryOperator millisAtRate) {
@@ -27,6 +28,16 @@ final class CopyRateTest {
         assertEquals(CAPACITY, probe(200, _ -> 2));
     }
 
+    @Test
+    void staysNearTheRateAtWhichClientsBecomeSlow() {
+        DoubleUnaryOperator step = keys -> keys > 8_000 ? 30 : 2;
+        probe(499, step);
+        for (int i = 0; i < 100; i++) {
+            double reached = probe(1, step);
+            assertTrue(reached > 6_000 && reached < 8_500, reached + " keys a second");
+        }
+    }
+
     /// The latency of a queue that the copy saturates at 10,000 keys a second.
     private static double queueMillis(double keysPerSecond) {
         return 2 / Math.max(0.01, 1 - keysPerSecond / 10_000);
@@ -36,16 +47,30 @@ final class CopyRateTest {
     void settlesWhereClientsAreALittleSlowerAndStaysThere() {
         probe(500, CopyRateTest::queueMillis);
         for (int i = 0; i < 100; i++) {
-            assertEquals(12.5, queueMillis(probe(1, CopyRateTest::queueMillis)), 1);
+            assertEquals(TARGET_MILLIS, queueMillis(probe(1, CopyRateTest::queueMillis)), 1);
         }
+    }
+
+    @Test
+    void correctsAUsualTimeThatWasMeasuredInABusyMoment() {
+        rate = new CopyRate(40);
+        probe(500, CopyRateTest::queueMillis);
+        assertEquals(TARGET_MILLIS, queueMillis(probe(1, CopyRateTest::queueMillis)), 1);
     }
 
     @Test
     void brakesForOneSlowProbeAndThenGoesOn() {
         double before = probe(500, CopyRateTest::queueMillis);
-        probe(1, _ -> 100);
+        probe(1, _ -> 8 * TARGET_MILLIS);
         assertTrue(probe(1, CopyRateTest::queueMillis) < before / 4);
         assertTrue(probe(1, CopyRateTest::queueMillis) > before * 0.9);
+    }
+
+    @Test
+    void brakesFurtherWhileProbesStayVerySlow() {
+        double before = probe(500, CopyRateTest::queueMillis);
+        assertTrue(probe(6, _ -> 3.2 * TARGET_MILLIS) < before / 10);
+        assertTrue(probe(3, CopyRateTest::queueMillis) > before * 0.75);
     }
 
     @Test
@@ -53,6 +78,18 @@ final class CopyRateTest {
         probe(2_000, _ -> 2);
         assertEquals(250, probe(200, _ -> 1_000));
         assertEquals(CAPACITY, probe(200, _ -> 2));
+    }
+
+    @Test
+    void doesNotTakeABurstForTheBestRate() {
+        probe(2_000, _ -> 2);
+        for (int i = 0; i < 10; i++) {
+            rate.onProbe(2, 3 * CAPACITY);
+        }
+        probe(1_000, _ -> 1_000);
+        for (int i = 0; i < 100; i++) {
+            assertTrue(probe(1, _ -> 1_000) < CAPACITY / 3);
+        }
     }
 
     @Test
