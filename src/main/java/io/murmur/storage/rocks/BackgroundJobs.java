@@ -33,7 +33,9 @@ public final class BackgroundJobs {
         // RocksDB divides the jobs of a database in the same way.
         int flushes = Math.max(1, jobs / 4);
         Env.getDefault().incBackgroundThreadsIfNeeded(DATABASES * flushes, Priority.HIGH);
-        Env.getDefault().incBackgroundThreadsIfNeeded(DATABASES * (jobs - flushes), Priority.LOW);
+        // The replicas of a key range compact at the same time, so a quorum does not hide the delay from clients.
+        LowPriority.run(
+                () -> Env.getDefault().incBackgroundThreadsIfNeeded(DATABASES * (jobs - flushes), Priority.LOW));
         return jobs;
     }
 
