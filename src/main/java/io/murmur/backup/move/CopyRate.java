@@ -10,7 +10,8 @@ import java.util.Arrays;
 /// or a slow sync soon ends. A braked copy does not raise its rate: its probes may be fast only because of the brake.
 ///
 /// The usual time is the lowest median of a series of probes. The first series comes before the copy, but the nodes
-/// are then often still busy with the preparation.
+/// are then often still busy with the preparation. The usual time rises slowly while the copy almost stands still,
+/// because one quiet moment would otherwise slow the rest of the move.
 ///
 /// The rate starts low, because the nodes have yet to compile the code for the copy. It may fall as low again during a
 /// compaction. Its average does not stay below a share of the best rate, so the copy also ends on a cluster that is
@@ -21,6 +22,9 @@ final class CopyRate {
 
     private static final double RATE_MIN = 250;
     private static final double SHARE_OF_BEST_MIN = 0.25;
+
+    /// Up to this rate, the probes show how fast the cluster is without the copy.
+    private static final double HARMLESS_RATE_MAX = 1_000;
 
     /// A probe changes the rate by this power of the ratio of the target to its time.
     private static final double GAIN = 0.03;
@@ -45,6 +49,9 @@ final class CopyRate {
 
     /// With half of this, the copy beside 1,000 writes a second took longer than a backup and its restore.
     private static final double MARGIN_MILLIS = 20;
+
+    /// The weight of a series that raises the usual time. It takes minutes to follow, which outlasts a compaction.
+    private static final double RISE_SMOOTHING = 0.01;
 
     private final double[] series = new double[SERIES_PROBES];
     private int probes;
@@ -73,11 +80,7 @@ final class CopyRate {
 
     /// @param copiedPerSecond the rate of the copy since the last probe
     void onProbe(double millis, double copiedPerSecond) {
-        series[probes++] = millis;
-        if (probes == SERIES_PROBES) {
-            usualMillis = Math.min(usualMillis, medianOf(series));
-            probes = 0;
-        }
+        updateUsualTime(millis);
         measured += SMOOTHING * (copiedPerSecond - measured);
         sustained += SUSTAINED_SMOOTHING * (copiedPerSecond - sustained);
         average += AVERAGE_SMOOTHING * (copiedPerSecond - average);
@@ -89,5 +92,15 @@ final class CopyRate {
         double averageMin = best * SHARE_OF_BEST_MIN;
         double braked = Math.min(settled, Math.min(settled, limit) * BRAKING_SLOWDOWN * ratio);
         limit = Math.max(braked, Math.max(RATE_MIN, average <= averageMin ? averageMin : 0));
+    }
+
+    private void updateUsualTime(double millis) {
+        series[probes++] = millis;
+        if (probes == SERIES_PROBES) {
+            probes = 0;
+            double median = medianOf(series);
+            double rise = limit > HARMLESS_RATE_MAX ? 0 : RISE_SMOOTHING * (median - usualMillis);
+            usualMillis = Math.min(usualMillis + rise, median);
+        }
     }
 }

@@ -59,6 +59,12 @@ final class CopyRateTest {
     }
 
     @Test
+    void correctsAUsualTimeThatWasMeasuredInAQuietMoment() {
+        double reached = probe(5_000, keys -> 60 + keys / 1_000);
+        assertTrue(reached > 2_000, reached + " keys a second");
+    }
+
+    @Test
     void brakesForOneSlowProbeAndThenGoesOn() {
         double before = probe(500, CopyRateTest::queueMillis);
         probe(1, _ -> 8 * TARGET_MILLIS);
