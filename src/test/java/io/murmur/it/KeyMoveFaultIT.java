@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -173,16 +174,24 @@ final class KeyMoveFaultIT {
             Command mover = cluster.startMove(TO_ACTIVE);
             assertTrue(cluster.awaitPhase(mover, Phase.COPYING), mover::toString);
             mover.setFrozen(true);
-            fill(filler);
-            await("the node notices", () -> !cluster.status(VICTIM).disk().hasRoom());
+            // The node frees what it can, so the disk must be filled again.
+            await("the node notices", () -> {
+                fill(filler);
+                return !cluster.status(VICTIM).disk().hasRoom();
+            });
             mover.setFrozen(false);
+            await(mover::toString, KeyMoveCluster.LIMIT, () -> {
+                fill(filler);
+                return mover.hasEnded();
+            });
             mover.assertFailsWith("(DISKFULL|disk).*The move is cancelled");
             cluster.assertCancelled();
             assertEquals("raft", protocolIn(cluster));
             cluster.draft(TO_ACTIVE);
-            await(
-                    "the check sees the full disk",
-                    () -> cluster.start("plan check").awaitExit() != 0);
+            await("the check sees the full disk", () -> {
+                fill(filler);
+                return cluster.start("plan check").awaitExit() != 0;
+            });
             cluster.start(MOVE).assertFailsWith("has room for .*--skip-disk-check");
             cluster.start("plan check --skip-disk-check").assertSucceeds();
             cluster.start("plan abort").assertSucceeds();
@@ -200,7 +209,7 @@ final class KeyMoveFaultIT {
     /// Leaves three quarters of the reserve free.
     private static void fill(Path filler) throws IOException {
         byte[] block = new byte[MIB];
-        try (OutputStream out = Files.newOutputStream(filler)) {
+        try (OutputStream out = Files.newOutputStream(filler, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             while (filler.toFile().getUsableSpace() > RESERVE_MIB * 3L / 4 * MIB) {
                 out.write(block);
             }
