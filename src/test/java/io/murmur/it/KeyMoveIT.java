@@ -9,9 +9,11 @@ import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Moves a namespace with every data type through all protocols on real processes, while clients write and the mover
@@ -34,7 +36,9 @@ final class KeyMoveIT {
         cluster.processes().startAll();
     }
 
+    /// Seven moves with restarts exceed the default limit beside another drill. Each wait has a limit of its own.
     @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void keepsEveryAcknowledgedWrite() throws Exception {
         var stock = new KeyMoveStock(cluster);
         stock.write();
