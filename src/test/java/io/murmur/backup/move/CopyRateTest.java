@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.function.DoubleUnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CopyRateTest {
 
@@ -28,9 +30,11 @@ final class CopyRateTest {
         assertEquals(CAPACITY, probe(200, _ -> 2));
     }
 
-    @Test
-    void staysNearTheRateAtWhichClientsBecomeSlow() {
-        DoubleUnaryOperator step = keys -> keys > 8_000 ? 30 : 2;
+    /// Only the longer time brakes the copy.
+    @ParameterizedTest
+    @ValueSource(doubles = {30, 2.4 * TARGET_MILLIS})
+    void staysNearTheRateAtWhichClientsBecomeSlow(double slowMillis) {
+        DoubleUnaryOperator step = keys -> keys > 8_000 ? slowMillis : 2;
         probe(499, step);
         for (int i = 0; i < 100; i++) {
             double reached = probe(1, step);
