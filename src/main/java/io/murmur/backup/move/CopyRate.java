@@ -47,7 +47,7 @@ final class CopyRate {
     /// The target is this many times the usual time, plus [#MARGIN_MILLIS].
     private static final double SLOWDOWN = 1.25;
 
-    /// With half of this, the copy beside 1,000 writes a second took longer than a backup and its restore.
+    /// A smaller margin delays clients less, but prolongs the move.
     private static final double MARGIN_MILLIS = 20;
 
     /// The weight of a series that raises the usual time. It takes minutes to follow, which outlasts a compaction.
